@@ -1,3 +1,5 @@
+// The `expect` that guarantees get if they import `vitest` (see vitest.ts). It has vitest's matchers, but works without
+// its runner, and so also in a browser. Matchers that need the runner or a promise throw an explanation.
 import {
   chai,
   ChaiStyleAssertions,
@@ -43,7 +45,9 @@ refuse(chai.Assertion.prototype, 'expect(…).', [
   'toThrowErrorMatchingInlineSnapshot',
 ]);
 
-/** Makes properties throw that wait for a promise, or that need vitest's runner. */
+/**
+ * Makes the named properties throw when they're read. It's for those that wait for a promise, or need vitest's runner.
+ */
 function refuse(owner: object, prefix: string, names: readonly string[]): void {
   for (const name of names)
     Object.defineProperty(owner, name, {

@@ -1,3 +1,7 @@
+// Lets the synchronous simulator run code that uses `await`. V8's promise hooks tag each promise with the simulated
+// process that made it, and make that process the running one while the promise's callbacks run. After an event that
+// involved a promise, `Player` calls `drain` to run all pending callbacks, and then `endSteps` to report their
+// failures.
 import { type AsyncResource, createHook, type HookCallbacks } from 'node:async_hooks';
 import { promiseHooks } from 'node:v8';
 import type { Machine } from '../engine/simulator/machine.ts';
@@ -11,11 +15,11 @@ import { ForeignPromises } from './foreign-promises.ts';
 /** The process that has made a promise. It's stored on the promise itself. */
 interface PromiseOwner {
   readonly machine: Machine;
-  /** The number of the machine's crashes until then. Undefined if it was down. */
+  /** How often the machine had crashed when it made the promise. It's undefined if the machine was down. */
   readonly incarnation: number | undefined;
-  /** The promise that it waits for. */
+  /** The owner of the promise that this one is chained to, by `await` or `then`. */
   readonly parent: PromiseOwner | undefined;
-  /** Whether some code has got its result. */
+  /** Whether a callback has received the promise's result. If none has, a rejection counts as unhandled. */
   isHandled: boolean;
 }
 
@@ -29,7 +33,7 @@ type TaggedPromise = Promise<unknown> & { [owner: symbol]: PromiseOwner | undefi
 export class Awaits {
   /** Whether a process has made or settled a promise since the last drain. */
   isPending = false;
-  /** An infinite loop has ended the test, or it has ended by itself. */
+  /** Whether the test has ended, by itself or because the watchdog has stopped an infinite loop. */
   isOver = false;
   /** The key of a promise's `PromiseOwner`. A WeakMap would take a tenth of a run's time. */
   readonly #ownerKey = Symbol('owner');
@@ -76,7 +80,10 @@ export class Awaits {
     };
   }
 
-  /** Waits until each process waits again. `from` is the first entry of this event in the trace. */
+  /**
+   * Runs ticks and microtasks until every process is waiting again, and records unhandled rejections as failures.
+   * `from` is the index of the current event's first entry in the trace.
+   */
   async drain(world: Simulation | undefined, from: number): Promise<void> {
     this.#isInStep = (machine) => machine.step >= from && world?.machine(machine.id) === machine;
     // As in Node: all ticks, then all microtasks, until neither is left.
@@ -101,7 +108,10 @@ export class Awaits {
     this.isPending = false;
   }
 
-  /** @throws RunStopped if the code behind an `await` has failed */
+  /**
+   * Ends the step of each process that has resumed after an `await`.
+   * @throws RunStopped if the code behind an `await` has failed
+   */
   endSteps(world: Simulation): void {
     for (const [machine, failure] of this.#resumed) {
       if (this.#isInStep(machine)) world.afterAwait(machine, failure);
@@ -110,7 +120,7 @@ export class Awaits {
     this.#resumed.clear();
   }
 
-  /** After a run: what's left of it has no effect on the next, and its errors don't count. */
+  /** Discards the promises that a finished run has left, so that they can't affect the next run or report errors. */
   async abandon(): Promise<void> {
     if (this.isPending) await this.drain(undefined, 0);
     for (const promise of this.#unsettled) promise.catch(() => {});
@@ -138,7 +148,10 @@ export class Awaits {
     if (parent !== undefined && waitsFor === undefined) this.#foreignPromises.recordWait(parent);
   }
 
-  /** Node's web streams have kept the real `queueMicrotask`. Its callback would run as no process, with the real clock. */
+  /**
+   * Makes a real microtask run as the process that queued it. Node's web streams have kept the real `queueMicrotask`,
+   * so their callbacks would otherwise run outside any process, with the real clock.
+   */
   #adoptMicrotask(microtask: AsyncResource): void {
     const owned = Promise.resolve();
     const run = microtask.runInAsyncScope.bind(microtask);
@@ -189,12 +202,15 @@ function isProcessRunning(): boolean {
   return running.handler !== '';
 }
 
-/** Called from a microtask, it resolves when no others are left, because only then Node runs its next tick. */
+/**
+ * Resolves when the microtask queue is empty. It has to be called from a microtask, because Node then runs its next
+ * tick only after all other microtasks.
+ */
 function waitForMicrotasks(test: { readonly isOver: boolean }): Promise<void> {
   return new Promise((resolve) => nextTick(() => test.isOver || resolve()));
 }
 
-/** Taken now, because a test may install fake timers. */
+/** Saved when this module loads, because a test may install fake timers. */
 const { nextTick } = process;
 const SHARED_PROMISE =
   'waited for a promise that another process settled, or that it made before a crash. Processes share no memory, so send a message.';

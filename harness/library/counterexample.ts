@@ -58,6 +58,7 @@ export function reportCounterexample(
   return Object.assign(new Error(`${report}\n${footer && `\n${footer}`}`), { run });
 }
 
+/** Suggests an option that would accept this failure, in case the test demands more than its author meant. */
 function adviceFor({ failure, values }: FoundFailure, run: KeptRun): readonly string[] {
   const advice: string[] = [];
   if (failure.how === 'error' && describesAllowableError(failure.sentence) && run.calls.length > 0)
@@ -72,6 +73,6 @@ function adviceFor({ failure, values }: FoundFailure, run: KeptRun): readonly st
 }
 
 const SCREEN_LINES = 40;
-/** Two paths, with an empty line before them and one at the end. */
+/** The footer has the paths of two files, with an empty line before them and one at the end. */
 const FOOTER_LINES = 4;
 const MAX_WARNING_LINES = 11;

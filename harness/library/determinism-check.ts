@@ -1,3 +1,6 @@
+// Checks that the runs of `fuzz` are deterministic. A few passing runs are kept as samples and played again, and the
+// fingerprints of both executions are compared (see fingerprint.ts). A mere difference gets a warning. The test only
+// fails if a repeated run has another result, or if a process has stopped doing its work.
 import type { RunFailure } from '../engine/guarantee/failure.ts';
 import { refuse } from '../engine/guarantee/system.ts';
 import type { Simulation } from '../engine/simulator/simulation.ts';
@@ -11,6 +14,7 @@ import {
 } from './fingerprint.ts';
 import { warnings } from './test-lifecycle.ts';
 
+/** Plays one particular run again, and resolves with its failure, if any. */
 type Play = () => Promise<RunFailure | undefined>;
 
 interface Sample {
@@ -84,7 +88,10 @@ export class DeterminismCheck {
       warnings.add(explain(DOUBTFUL, this.#difference));
   }
 
-  /** @throws RuleBroken for a run that failed in the world `failed`, and has just passed */
+  /**
+   * Fails the test because a run that failed (in the simulation `failed`) has just passed when it was repeated.
+   * @throws RuleBroken always
+   */
   refuseUnrepeatableFailure(failed: Simulation | undefined, { sentence }: RunFailure): never {
     const difference = findDifference(takeFingerprint(failed), takeFingerprint(this.#player.world));
     refuse(explain(NOT_AGAIN, difference ?? { first: sentence, again: 'it passes' }));
@@ -99,6 +106,7 @@ export class DeterminismCheck {
     refuse(explain(opening, this.#difference));
   }
 
+  /** Plays a sample again, and records how it differs. A third execution tells a fresh id from changed behaviour. */
   async #repeat({ first, play }: Sample): Promise<void> {
     if (this.#failure) return;
     const again = await this.#replayForFingerprint(play);
@@ -123,7 +131,10 @@ export class DeterminismCheck {
   }
 }
 
-/** Who starts, writes, is called with which method, and sends which type of message, without ids and arguments. */
+/**
+ * Lists the kinds of things that each process did in a run: starting, writing to its disk, being called with a method,
+ * and sending or receiving a type of message. Ids and arguments are left out, so that runs can be compared.
+ */
 function* activitiesIn({ trace }: Simulation): Iterable<string> {
   for (const event of trace.events) {
     const { kind, process } = event;
@@ -142,7 +153,7 @@ function explain(
   return [...wrap(`${opening} ${CAUSE}`, 80), '', ...lines, ...wrap(REMEDY, 80)].join('\n');
 }
 
-/** Long events keep their beginning, and the place where they differ. */
+/** Shows what the two executions did. Of a long text, it keeps the beginning and the place where the two differ. */
 function formatDifference({ first, again }: Omit<Difference, 'isOnlyFreshId'>): readonly string[] {
   let same = 0;
   while (same < first.length && first[same] === again[same]) same++;
@@ -156,9 +167,11 @@ function formatDifference({ first, again }: Omit<Difference, 'isOnlyFreshId'>): 
 }
 
 const CONTEXT_LETTERS = 75;
-/** Later runs seldom get anywhere new, and looking takes time. */
+/**
+ * Only the first runs are considered as samples, because later ones seldom reach other code, and looking takes time.
+ */
 const MAX_CANDIDATES = 50;
-/** Each is repeated once at first, and again every few hundred runs. */
+/** Samples are limited because each is repeated once at first, and again every few hundred runs. */
 const MAX_SAMPLES = 8;
 const DIFFERED =
   'Warning: this pass may hide a bug, because a run went differently when we repeated it.';

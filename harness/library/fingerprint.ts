@@ -64,7 +64,10 @@ export function takeFingerprint(world: Simulation | undefined): Fingerprint {
   };
 }
 
-/** A process that did its work at first, and now rejects calls without sending anything, as behind an open circuit breaker. */
+/**
+ * Finds a process that did its work in the first execution, but rejects calls without sending anything in the second,
+ * as it would behind an open circuit breaker.
+ */
 export function findBlockedProcess(first: Fingerprint, again: Fingerprint): string | undefined {
   return [...again.rejecters].find(
     (id) => !again.senders.has(id) && first.senders.has(id) && !first.rejecters.has(id),
@@ -83,7 +86,10 @@ function describeWithValues(event: TraceEvent): string | undefined {
 
 const FATES = { deliver: 'arrives', lose: 'is lost', duplicate: 'is duplicated' };
 
-/** It doesn't look into objects, where packages keep their lazy initialization. */
+/**
+ * Describes a field by its primitive value or its size. It doesn't look into objects, because packages keep their lazy
+ * initialization there.
+ */
 function summarizeValue(value: unknown): string {
   if (Array.isArray(value)) return `has length ${value.length}`;
   if (value instanceof Set || value instanceof Map) return `has size ${value.size}`;

@@ -1,3 +1,6 @@
+// Catches a simulated process that awaits a promise from outside the simulation, such as a `readFile` that a module
+// began when it loaded. Real time decides when such a promise settles, so the run couldn't be replayed. `Awaits`
+// reports each wait for such a promise, and asks for a verdict at the end of the step.
 import type { Machine } from '../engine/simulator/machine.ts';
 import { running } from '../engine/simulator/running.ts';
 import { packageIn, whereIn } from '../engine/simulator/stack.ts';
@@ -10,9 +13,11 @@ import { refusal, type CallSite, captureCallSite } from './outside.ts';
  */
 export class ForeignPromises {
   readonly #known = new WeakSet<Promise<unknown>>();
-  /** Those that were met in this step, and may be pending. */
+  /** The foreign promises that a process first waited for in this step. Each may be settled already, or pending. */
   readonly #met = new Map<Promise<unknown>, CallSite>();
+  /** The foreign promises that were still pending after their step, each with the place of the wait. */
   readonly #pending = new Map<Promise<unknown>, CallSite>();
+  /** Where a process waited for a promise that was pending and has settled since. That fails the step. */
   #late: CallSite | undefined;
 
   /** Whether `judge` has anything to do. */
@@ -36,6 +41,7 @@ export class ForeignPromises {
   /** Called at the end of a step. It fails the step if a promise that was pending has settled. */
   async judge(fail: (machine: Machine, error: Error) => void): Promise<void> {
     const machine = running.host as Machine;
+    // A settled promise calls back within one microtask, so only the pending ones stay in `#met`.
     for (const promise of this.#met.keys()) {
       const forget = () => this.#met.delete(promise);
       promise.then(forget, forget);
@@ -50,7 +56,10 @@ export class ForeignPromises {
     this.#late = undefined;
   }
 
-  /** After the test. A promise that settles even now has made its result wrong, so Node gets an unhandled rejection. */
+  /**
+   * Called after the test. A promise that settles even later has made the test's result wrong, so it then causes an
+   * unhandled rejection.
+   */
   end(): void {
     for (const [promise, site] of this.#pending) {
       this.#release(promise);
@@ -60,7 +69,7 @@ export class ForeignPromises {
     }
   }
 
-  /** Drops the callbacks of processes, or the promise would keep every run in memory. */
+  /** Tracks a pending promise. Callbacks that processes add to it are dropped, or it would keep every run in memory. */
   #hold(promise: Promise<unknown>, site: CallSite): void {
     this.#pending.set(promise, site);
     const real = promise.then.bind(promise);
@@ -91,5 +100,5 @@ function remarkOn({ stack }: CallSite): string {
 }
 
 const FOREIGN_PROMISE = 'a promise that no process has made';
-/** Each takes a millisecond or more. A read from a pipe may never end. */
+/** The most turns of the event loop to wait for, since a read from a pipe may never end. Each takes 1 ms or more. */
 const MAX_TURNS = 1_000;

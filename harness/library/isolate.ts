@@ -1,3 +1,5 @@
+// `isolate()` gives each simulated process its own copy of a module's variables. The module and its imports are bundled
+// into one function (see own-modules.ts), and each call of that function makes fresh variables.
 import { existsSync } from 'node:fs';
 import { SourceMap, type SourceMapPayload } from 'node:module';
 import { dirname, resolve } from 'node:path';
@@ -42,6 +44,7 @@ function mapStacks(): void {
   Error.prepareStackTrace = mapping;
 }
 
+/** Translates a position in a bundle, which `PLACE` has matched, into the source's `file:line:column`. */
 function sourceOf(place: string, nth: string, line: string, column: string): string {
   const bundle = bundles[Number(nth)];
   const entry = bundle?.map.findEntry(Number(line) - 1, Number(column) - 1);

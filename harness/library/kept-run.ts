@@ -25,7 +25,10 @@ import type { Turn } from '../engine/turns/turn.ts';
 import { TurnLists } from '../engine/turns/turn-runs.ts';
 import type { KeptRun } from './fuzz-options.ts';
 
-/** An argument that JSON would change is `serialized` instead. */
+/**
+ * A call in a saved run. An argument that JSON would change is stored in `serialized` instead, in V8's format as
+ * base64. That string is empty if the argument can't be stored at all.
+ */
 type KeptCall = Omit<MethodCall, 'argument'> & {
   readonly argument?: unknown;
   readonly serialized?: string;
@@ -33,6 +36,7 @@ type KeptCall = Omit<MethodCall, 'argument'> & {
 /** `hits` is what the fault struck in the run that failed, such as "a message 'vote'". */
 type KeptFault = Fault & { readonly hits?: string };
 
+/** Turns a failing run into plain data. `values` holds its calls and its faults, or the turns of a steered run. */
 export function serializeRun(
   runSettings: Omit<KeptRun, 'isStorm' | 'calls' | 'faults'>,
   tactic: Tactic,
@@ -64,7 +68,7 @@ export function serializeRun(
   return { ...runSettings, ...pacing, calls: calls.map(serializeCall), faults };
 }
 
-/** A tactic whose runs are played like this one. */
+/** Chooses the tactic (the kind of generated run) whose way of playing fits a saved run. */
 export function tacticOf({ turns, awaitsTimers, isStorm, faults }: KeptRun): Tactic {
   if (turns) return 'steered run';
   if (awaitsTimers && faults.length === 0) return 'run without faults';
@@ -74,7 +78,7 @@ export function tacticOf({ turns, awaitsTimers, isStorm, faults }: KeptRun): Tac
 /** The parts of the simulation that a run lacks if it was kept before they existed. */
 export type SimulationFeatures = Pick<KeptRun, 'splitsResponses' | 'preciseSql'>;
 
-/** A search has all parts of the simulation, and a kept run has those that it names. */
+/** Which optional parts of the simulation to use: all in a search, and in a replay those that the saved run names. */
 export function featuresFor(replay: KeptRun | undefined): Required<SimulationFeatures> {
   const has = (part: keyof SimulationFeatures) => replay === undefined || replay?.[part] === true;
   return { splitsResponses: has('splitsResponses'), preciseSql: has('preciseSql') };

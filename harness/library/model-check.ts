@@ -1,3 +1,6 @@
+// The library's `modelCheck`. It translates a user's `System` into an `Exploration` for the engine's model checker,
+// refuses the options that only `fuzz` supports, and makes sure that a pass has covered all states and tested
+// something.
 import { promiseHooks } from 'node:v8';
 import type { FaultKind } from '../engine/faults/plan.ts';
 import type { Check } from '../engine/guarantee/given.ts';
@@ -139,9 +142,10 @@ function reportFailure(outcome: Pick<Outcome, 'story' | 'picture'>): string {
   return file === undefined ? `${story}\n` : `${story}\n\n For the browser: ${file}\n`;
 }
 
-/** A look at the clock for each state would slow the search. */
+/** How many states are checked between two progress updates. Reading the clock for each state would slow the search. */
 const CHECKS_PER_LOOK = 100;
 
+/** Lists, for each process, the calls that the model checker may make: one for each method and argument. */
 function callsOf(system: AnySystem): NonNullable<Exploration['calls']> {
   const calls = methodsOf(system).flatMap(({ args, callsWith }) => {
     if (typeof Object(args).generate === 'function')

@@ -1,3 +1,6 @@
+// The bundler behind `isolate()`. It turns a module and the project's own modules that it imports into the body of one
+// function, so that they can be evaluated many times. Packages aren't bundled: Node loads each of them once, and the
+// function gets their exports as parameters.
 import { createRequire, isBuiltin } from 'node:module';
 import { dirname } from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -51,6 +54,7 @@ export async function bundleOwnModules(file: string): Promise<Bundle> {
   }
 }
 
+/** Loads the project's own copy of vite, as it's resolved from this file or from the project's vitest. */
 async function viteFor(file: string): Promise<typeof Vite> {
   const { resolve } = createRequire(file);
   // pnpm only shows vite to vitest.

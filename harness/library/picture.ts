@@ -1,3 +1,5 @@
+// Saves the files that go with a counterexample in the project's cache folder: a page that draws the run in a browser,
+// and the JSON for a replay.
 import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -6,7 +8,7 @@ import { fileURLToPath } from 'node:url';
 import { tracePage } from '../apps/trace/trace-page.ts';
 import type { Outcome } from '../engine/guarantee/marking/judge.ts';
 
-/** Writes a counterexample as one self-contained page, and returns what `saveInCache` does. */
+/** Writes a counterexample as one self-contained page, and returns its path, or undefined as `saveInCache` does. */
 export function savePicture(
   picture: NonNullable<Outcome['picture']>,
   story: string,
@@ -20,9 +22,10 @@ export function savePicture(
 }
 
 /**
- * The same text always gets the same file.
+ * Writes a text to a file that's named by its hash, so the same text always gets the same file.
  *
- * @returns its path. Undefined if it can't be written, and from source: only the package has the viewer.
+ * @returns the file's path. It's undefined if the file can't be written, or if the library runs from its sources,
+ * because only the built package has the viewer.
  */
 export function saveInCache(makeText: () => string, extension: string): string | undefined {
   if (!existsSync(join(HERE, VIEWER))) return undefined;
@@ -39,7 +42,10 @@ export function saveInCache(makeText: () => string, extension: string): string |
   }
 }
 
-/** The cache of the project that has installed us. A linked package lies outside of any. */
+/**
+ * The cache folder of the project that has installed this package. A linked package lies outside of any project, and
+ * uses the system's temporary folder.
+ */
 function cacheFor(folder: string): string {
   const [project = '', inside] = folder.split(`${sep}node_modules${sep}`);
   return inside === undefined ? tmpdir() : join(project, 'node_modules', '.cache');

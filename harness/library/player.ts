@@ -1,3 +1,6 @@
+// Plays one run at a time for `fuzz`. The engine's simulator is synchronous, so the player advances it event by event,
+// and pauses whenever a process has used a promise, so that Node can run the callbacks (see awaits.ts). Each run gets
+// its own simulated HTTP connections and database sessions.
 import type { RandomRuns } from '../engine/guarantee/system/random-runs.ts';
 import type { GeneratedLists } from '../engine/guarantee/searching/random-search.ts';
 import type { AnySystem } from '../engine/guarantee/system.ts';
@@ -33,7 +36,7 @@ export class Player {
     this.unseen = new Set(Object.keys(sometimes));
   }
 
-  /** What a replay of the latest run has to know. */
+  /** The optional parts of the simulation that the latest run has used. They're saved with it, for its replay. */
   get usedFeatures(): SimulationFeatures {
     const { splitsResponses } = this.#features;
     return {
@@ -42,11 +45,12 @@ export class Player {
     };
   }
 
+  /** The simulation in which a failure occurred. */
   worldOf(failure: RunFailure): Simulation | undefined {
     return this.#failedWorlds.get(failure);
   }
 
-  /** Returns the function that stops watching promises and sockets. */
+  /** Starts tracking promises and guarding the real network. Returns a function that stops both. */
   watch(): () => void {
     const stops = [this.#awaits.watch(), guardRealNetwork()];
     return () => {

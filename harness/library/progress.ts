@@ -1,13 +1,16 @@
 import { writeSync } from 'node:fs';
 import { inCheck } from '../engine/simulator/running.ts';
 
-/** Taken now, because a test may install fake timers. */
+/** Saved when this module loads, because a test may install fake timers. */
 const { uptime } = process;
 
 /** The real clock and the screen. Tests replace them. */
 export const terminal = {
   nowMs: (): number => inCheck('', () => uptime() * 1_000),
-  /** Not through `console`, whose output test runners hold back, and head with the test's name. */
+  /**
+   * Prints to stderr directly, because test runners hold back the output of `console`, and head it with the test's
+   * name.
+   */
   print(line: string): void {
     try {
       writeSync(2, `${line}\n`);
@@ -17,7 +20,9 @@ export const terminal = {
   },
 };
 
-/** Keeps a long search visible, and lets it be interrupted. */
+/**
+ * Prints a line of progress every few seconds of a long search, and says when to pause so that it can be interrupted.
+ */
 export class Progress {
   readonly #startMs = terminal.nowMs();
   #printedMs = this.#startMs;

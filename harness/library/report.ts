@@ -46,7 +46,7 @@ export function renderReport(
     .trim();
 }
 
-/** As many calls and faults as fit, but a few in any case. */
+/** Lists as many of the counterexample's calls and faults as fit into `height` lines, but a few in any case. */
 function renderSchedule(schedule: readonly ScheduleList[], height: number): Lines {
   const needed = schedule.filter(({ after }) => after.length > 0);
   if (schedule.length === 0) return [];
@@ -61,7 +61,7 @@ function renderSchedule(schedule: readonly ScheduleList[], height: number): Line
   return scheduleLines(needed, WIDTH, items);
 }
 
-/** A steered run has too many messages for a screen. Its turns tell it, and the page for the browser has the rest. */
+/** Lists the turns of a steered run, whose messages are too many for a screen. The page for the browser has those. */
 function renderTurns(trace: Trace, { marks }: RunFailure, before = 0, height: number): Lines {
   const room = { rows: height - 2, columns: WIDTH + 2 };
   const turns = turnLines({ turns: turnsIn(trace, marks), before }, room);
@@ -72,7 +72,7 @@ function renderTurns(trace: Trace, { marks }: RunFailure, before = 0, height: nu
   ];
 }
 
-/** A diagram if that shows all of the run well, and otherwise a timeline. */
+/** Draws the run as a sequence diagram if that shows all of it well, and otherwise lists it as a timeline. */
 function renderRun(trace: Trace, failure: RunFailure, height: number): Lines {
   const isStuck = failure.how === 'stuck';
   const marks = isStuck ? [] : failure.marks;
@@ -132,5 +132,5 @@ const MIN_RUN_LINES = 22;
 const MIN_SCHEDULE_ITEMS = 4;
 const MAX_REPEATS_IN_DIAGRAM = 4;
 const MAX_WRAPPED_LINES = 1;
-/** An ellipsis, except that of a shortened UUID. */
+/** Matches the ellipsis of a label that was cut, but not that of a shortened UUID. */
 const TRUNCATION = /(?<!\b[\da-f]{4})…/;

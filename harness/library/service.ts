@@ -1,3 +1,5 @@
+// Remote procedure calls between simulated processes. A request is a message with the method's name and an id in
+// `$request`, and its response has that id in `$response`. The simulated HTTP and PostgreSQL use the same envelope.
 import { isBug } from '../engine/guarantee/system/bugs.ts';
 import type { Host } from '../engine/simulator/host.ts';
 import { thawed } from '../engine/simulator/plain-data.ts';
@@ -45,6 +47,7 @@ type ArgumentsFor<Method> = Method extends (argument: infer A, from: never) => u
     ? [argument?: A, options?: RequestOptions]
     : [argument: A, options?: RequestOptions]
   : never;
+/** The envelope of a request or a response. It has the request's id in either `$request` or `$response`. */
 export type ServiceMessage = {
   type: string;
   body?: unknown;
@@ -52,7 +55,10 @@ export type ServiceMessage = {
   $response?: string;
 };
 
-/** The requests and responses of a service, until it crashes. */
+/**
+ * Sends a service's requests, matches the responses to them, and calls its methods for incoming requests. A crash
+ * discards the endpoint, along with its pending requests.
+ */
 class Endpoint {
   readonly #host: Host;
   readonly #service: Process;
@@ -120,10 +126,13 @@ class Endpoint {
   }
 }
 
+/** Returns an id such as `#3`, which is unique among this host's requests. */
 export function nextRequestId(host: Host): string {
   requests.set(host, (requests.get(host) ?? 0) + 1);
   return `#${requests.get(host)}`;
 }
 
-/** Counted across crashes, so that a late response never answers a newer request. */
+/**
+ * How many requests each host has sent. The count survives crashes, so a late response never answers a newer request.
+ */
 const requests = new WeakMap<Host, number>();

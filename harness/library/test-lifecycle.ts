@@ -9,8 +9,8 @@ import { standInForProcess } from './stand-ins/process.ts';
 import { withLoopWatchdog } from './watchdog.ts';
 
 /**
- * Runs one test at a time, because all simulations share the hooks into Node. An error points to the place that called
- * `caller`.
+ * Runs one test at a time, because all simulations share the hooks into Node. `run` can pass functions to `cleanUp`,
+ * which are called when the test ends. An error's stack points to the place that called `caller`.
  */
 export function runExclusively<T>(
   caller: (...args: never[]) => unknown,

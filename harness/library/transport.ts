@@ -4,26 +4,33 @@ import type { Simulation } from '../engine/simulator/simulation.ts';
 import { CODES } from '../engine/simulator/trace.ts';
 import type { ServiceMessage } from './service.ts';
 
-/** One end learns of a broken connection in the time that a message takes. */
+/** How long one end takes to learn of a broken connection: the time that a message takes. */
 export const NOTICE_MS = 10;
 
-/** What HTTP and PostgreSQL share: it takes their messages out of the inboxes, and tells them of losses and crashes. */
+/**
+ * The base class of the simulated HTTP connections and PostgreSQL sessions. Both send their requests and responses as
+ * ordinary simulated messages. This class intercepts those before a process's `receive` sees them, and reads the trace
+ * to tell the subclass of lost messages and crashes, which that turns into connection errors.
+ */
 export abstract class Transport<Request extends { readonly id: string }> {
-  /** Known from the first `await` on. */
+  /** The running simulation. It's set by `observe`, so it's known from the run's first `await` on. */
   protected world!: Simulation;
-  /** By the client's name and the request's id. */
+  /** The run's requests, keyed by the client's name followed by the request's id. */
   protected readonly requests = new Map<string, Request>();
   readonly #intercepted = new Set<Machine>();
   /** The number of entries in the trace that `observe` has seen. */
   #observed = 0;
 
+  /** Called when a request has reached its server, or a response its client. */
   protected abstract received(request: Request, message: ServiceMessage): void;
+  /** Called when a request or a response is lost. `why` is the reason that the trace gives. */
   protected abstract lost(
     request: Request,
     message: ServiceMessage,
     why: unknown,
     sentMs: number,
   ): void;
+  /** Called when the machine with this index has crashed. */
   protected abstract crashed(index: number): void;
 
   /** Called between events. Breaks the connections that the latest faults have hit. */
@@ -45,6 +52,7 @@ export abstract class Transport<Request extends { readonly id: string }> {
     this.#observed = trace.length;
   }
 
+  /** Registers a request, and makes sure that such messages are intercepted on both machines. */
   protected track(request: Request, client: Machine, server: Machine): void {
     this.requests.set(client.id + request.id, request);
     for (const machine of [client, server]) {

@@ -71,7 +71,10 @@ function isInCodeUnderTest(): boolean {
   return (whereIn(frame) ?? packageIn(frame)) !== undefined;
 }
 
-/** Node aborts if code ends without unwinding its stack of async contexts. It only clears it after an uncaught exception that was handled. */
+/**
+ * Clears Node's stack of async contexts, because Node aborts if code ends without unwinding it. Node only clears that
+ * stack after an uncaught exception that was handled, so this function provokes one.
+ */
 function forgetAsyncStack(): void {
   process.setUncaughtExceptionCaptureCallback(() => {});
   // What a promise hook throws is uncaught at once, while the loop is still on the stack.
@@ -118,12 +121,15 @@ function startThread(): Worker {
   return worker;
 }
 
-/** Taken now, because a test may install fake timers. */
+/** Saved when this module loads, because a test may install fake timers. */
 const { setImmediate } = globalThis;
 let thread: Worker | undefined;
 const isWatched = new Int32Array(new SharedArrayBuffer(4));
 const PROBE_KEY = 'kata.look';
 const POLL_MS = 200;
-/** More steps of the debugger than all hooks take between two awaits. After so many, the loop is stopped wherever it is. */
+/**
+ * How often the debugger steps to reach the code under test. That's more steps than all hooks take between two awaits.
+ * After so many, the loop is stopped wherever it is.
+ */
 const MAX_STEPS = 50;
 const MAX_HANDLER_CPU_MS = 2_000;

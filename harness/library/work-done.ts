@@ -1,3 +1,6 @@
+// Protects `fuzz` from a vacuous pass. An invariant holds trivially if a method never returns, or if a server answers
+// every request with an error. So this file counts calls and responses over all runs, and afterwards fails the test or
+// warns if some part of the system never did its work.
 import type { RunSoFar } from '../engine/guarantee/system/system-run.ts';
 import { type AnySystem, refuse } from '../engine/guarantee/system.ts';
 import { count } from '../engine/simulator/show.ts';
@@ -5,21 +8,26 @@ import { CODES, type Trace } from '../engine/simulator/trace.ts';
 import { shorten, wrap } from '../engine/text/wrap.ts';
 import { warnings } from './test-lifecycle.ts';
 
+/** The statistics of one method of one process, over all runs. */
 interface Method {
   readonly op: string;
-  /** By the kind of run, such as `any storm`. */
+  /** How many calls were made and how many returned, for each kind of run, such as `any storm`. */
   readonly counts: Map<string, { calls: number; returned: number }>;
   rejection?: string | undefined;
   /** Its process had a timer running at the end of a run, so the method may be a worker's endless loop. */
   mayLoop?: boolean;
 }
 
+/**
+ * The statistics of a process that gets requests. `answers` and `statuses` only count failures before its first
+ * success.
+ */
 interface Server {
   requests: number;
   answers: number;
   readonly statuses: Set<string>;
   hasWorked?: boolean;
-  /** The first that it has thrown or logged. */
+  /** The first error that the server has thrown or logged. */
   error?: string | undefined;
 }
 
@@ -35,15 +43,17 @@ export class WorkDone {
   readonly #methods = new Map<string, Method>();
   readonly #servers = new Map<string, Server>();
 
+  /** Counts the calls and responses of a passing run. `phase` names its kind, such as `any storm`. */
   add(run: RunSoFar, phase: string, hasFaults: boolean): void {
     this.#addCalls(run, [ANY_RUN, phase, ...(hasFaults ? [] : ['any run without faults'])]);
     this.#addAnswers(run.world.trace);
   }
 
   /**
-   * Only warns of what right tests do, too: a call or a request that must be refused, an endless loop, a stub that's always down.
+   * Reports each server and method that never did its work. It only warns of what also occurs in correct tests: a call
+   * or a request that must be refused, an endless loop, or a stub that's always down.
    *
-   * @throws RuleBroken otherwise, unless the system says with `sometimes` which work it expects
+   * @throws RuleBroken in the other cases, unless the system says with `sometimes` which work it expects
    */
   judge({ sometimes = {}, eventually }: AnySystem): void {
     const object = (finding: string, mayBeMeant: boolean) => {
@@ -151,7 +161,7 @@ const ANY_RUN = 'any run';
 /** Fewer calls or requests may all fail by chance. */
 const MIN_TRIES = 20;
 const SUCCESS = 'success';
-/** These succeed around statements that all fail. */
+/** The answers to SQL commands that succeed even if all statements between them fail, and so prove no work. */
 const SQL_WITHOUT_WORK =
   /^(connected|BEGIN|START TRANSACTION|COMMIT|ROLLBACK|SAVEPOINT|RELEASE|SET)$/;
 const ADVICE = "Fix that, or if it's intended, say with sometimes what has to happen instead.";

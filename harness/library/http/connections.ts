@@ -1,3 +1,7 @@
+// Carries the requests of the simulated `fetch` to the processes that have called `serve`. A request and each part of
+// its response travel as simulated messages, so every network fault applies to them. The messages only hold a preview
+// for diagrams, while the real bytes stay in a `Connection` that both ends share. When a message is lost or a server
+// crashes, the client gets the error that Node's `fetch` would give, after a realistic delay.
 import { type GatewayStatus, symptomOf } from '../../engine/simulator/connection-faults.ts';
 import type { Machine } from '../../engine/simulator/machine.ts';
 import { CUT, LOST } from '../../engine/simulator/network.ts';
@@ -44,7 +48,7 @@ export class Connections extends Transport<Connection> {
   /** The connections of the run that is being played. */
   static current: Connections | undefined;
 
-  /** Undefined unless a process of `fuzz` is running. */
+  /** The current connections while a process of `fuzz` is running, and otherwise undefined. */
   static get active(): Connections | undefined {
     return running.handler === '' ? undefined : Connections.current;
   }
@@ -63,7 +67,7 @@ export class Connections extends Transport<Connection> {
     return this.requests.size;
   }
 
-  /** The running process answers requests until it crashes. */
+  /** Makes the running process answer requests with this function, until it crashes. */
   listen(answer: WireServer): void {
     const machine = running.host as Machine;
     if (!machine.hasCrashed) this.#servers.set(machine, { crashes: machine.crashes, answer });
@@ -169,6 +173,7 @@ export class Connections extends Transport<Connection> {
     }
   }
 
+  /** Decides what the client sees of a lost message: a gateway's error page, silence, or a connection error. */
   protected lost(connection: Connection, message: Message, why: unknown, sentMs: number): void {
     const isRequest = message.$request !== undefined;
     if (isRequest ? connection.hasArrived : connection.arrived.has(message.$part ?? 0)) return;
@@ -220,6 +225,7 @@ export class Connections extends Transport<Connection> {
     );
   }
 
+  /** Fails the client's request after a delay, if `stillApplies` then. By default, a hung connection stays silent. */
   #fail(
     connection: Connection,
     failure: FetchFailure,
@@ -233,6 +239,7 @@ export class Connections extends Transport<Connection> {
     });
   }
 
+  /** Fails the client's request unless another part of the response arrives within the timeout. */
   #failIfSilent(connection: Connection, failure: FetchFailure): void {
     const { partsRead } = connection;
     this.#fail(connection, failure, SILENCE_TIMEOUT_MS, () => connection.partsRead === partsRead);
@@ -247,7 +254,7 @@ export class Connections extends Transport<Connection> {
     if (reader.isOpen) this.world.call(client.id, `${requestLine} ${id}: ${what}`, act);
   }
 
-  /** The client waits no longer. Tells the server, if that still works on the request. */
+  /** Tells the server that the client has stopped waiting, if the server is still working on the request. */
   #hangUp(connection: Connection): void {
     const { client, server, requestLine, id, parts } = connection;
     if (parts.at(-1)?.end) return;
@@ -260,6 +267,7 @@ export class Connections extends Transport<Connection> {
   }
 }
 
+/** The fields that name a part of a response in its message, such as `200`, `200 begins` or `body ends`. */
 function titleOf({ head, end }: ResponsePart): { type: string; statusText?: string } {
   if (!head) return { type: end === 'complete' ? 'body ends' : (end ?? 'body goes on') };
   // Fault injection groups messages by their text without digits, so it needs the status text to tell 200 from 500.
@@ -267,8 +275,8 @@ function titleOf({ head, end }: ResponsePart): { type: string; statusText?: stri
 }
 
 /**
- * The run's seed decides where a lost response breaks. Most runs treat all responses alike: some bugs take the same
- * failure many times, and shrinking renumbers the requests.
+ * Whether half of this request's lost response still arrives, which the run's seed decides. Most runs treat all
+ * responses alike, because some bugs take the same failure many times, and shrinking renumbers the requests.
  */
 function breaksWithinBody(request: string): boolean {
   const seed = settings.seed ?? 0;

@@ -6,6 +6,7 @@ import {
   inflateSync,
 } from 'node:zlib';
 
+/** Takes the next chunk of a compressed body, and returns the bytes that it adds to the decoded body. */
 export type Decoder = (bytes: Buffer) => Buffer;
 
 /** Undoes a `content-encoding`, chunk by chunk. Node leaves a body as it is if any of its codings is unknown. */

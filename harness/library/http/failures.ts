@@ -1,3 +1,5 @@
+// The errors of the simulated `fetch`. They copy the messages, codes and causes of Node's own, because the code under
+// test may inspect those to decide whether to retry.
 import { withoutStack } from '../../engine/simulator/stack.ts';
 
 export type FetchFailure = keyof typeof CAUSES;

@@ -1,3 +1,6 @@
+// Replaces the global `fetch` for simulated processes, as a side effect of importing this file. It does the client's
+// part of the Fetch Standard (bodies, redirects, abort signals and integrity checks), and hands each request to
+// `Connections`, which sends it through the simulated network.
 import { createHash } from 'node:crypto';
 import { isBug } from '../../engine/guarantee/system/bugs.ts';
 import { replace } from '../stand-ins/stand-ins.ts';
@@ -81,13 +84,14 @@ async function checkIntegrity({ body }: Received, integrity: string): Promise<vo
   if (!integrity.split(/\s+/).some(matches)) throw fetchFailed(new Error('integrity mismatch'));
 }
 
+/** Keeps each `Request` from being garbage collected for as long as its signal is in use. */
 const owners = new WeakMap<AbortSignal, unknown>();
 
 function afterMicrotasks(): Promise<void> {
   return new Promise((resolve) => queueMicrotask(() => process.nextTick(resolve)));
 }
 
-/** Node 24's own stream waits for a real `setImmediate`. */
+/** Replaces `Blob.stream()`, because Node 24's own version waits for a real `setImmediate`. */
 function streamOfBlob(this: Blob): ReadableStream<Uint8Array> {
   return new ReadableStream({
     type: 'bytes',

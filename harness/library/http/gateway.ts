@@ -2,7 +2,10 @@ import { STATUS_CODES } from 'node:http';
 import type { GatewayStatus } from '../../engine/simulator/connection-faults.ts';
 import type { Head, ResponsePart } from './wire.ts';
 
-/** A gateway's own error page. It's HTML, whatever the server behind it speaks. */
+/**
+ * The error page of a simulated gateway, such as a load balancer, which a fault puts in place of the server's response.
+ * It's HTML, whatever the server speaks. `wasForwarded` says whether the request has reached the server.
+ */
 export function gatewayResponse(
   status: GatewayStatus,
   wasForwarded: boolean,

@@ -1,3 +1,5 @@
+// Lets `serve()` take a `(req, res)` listener of `node:http`, such as an Express app. The listener gets Node's real
+// request and response objects on a fake socket, and the bytes that it writes there are parsed back into a response.
 import { IncomingMessage, type RequestListener, ServerResponse } from 'node:http';
 import type { Socket } from 'node:net';
 import { Duplex } from 'node:stream';
@@ -60,6 +62,7 @@ export function fromListener(listener: RequestListener): WireServer {
     });
 }
 
+/** Builds the `req` of a listener, with the whole body already received. */
 function incoming({ method, url, headers, body }: WireRequest, socket: Socket): IncomingMessage {
   const req = Object.assign(new IncomingMessage(socket), {
     method,

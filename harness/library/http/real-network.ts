@@ -1,3 +1,5 @@
+// Keeps the code under test off the real network during `fuzz`. It patches Node's sockets, servers and HTTP clients, so
+// that a simulated process that uses one fails its run with an explanation. Other code is unaffected.
 import { Socket as UdpSocket } from 'node:dgram';
 import { Agent } from 'node:http';
 import { Server, Socket } from 'node:net';
@@ -61,6 +63,7 @@ function guardWrites(): () => void {
   };
 }
 
+/** Makes a method throw when a process calls it. `what` and `remedy` go into the error's message. */
 function guard(owner: object, key: string, what: string, remedy?: string): () => void {
   return intercept(owner, key, () => {
     throw refusal(captureCallSite(), what, remedy);

@@ -1,3 +1,5 @@
+// Prepares the requests of the simulated `fetch` as Node's own does: it adds the default headers, refuses the same
+// invalid requests, and derives the next request from a redirect.
 import { fetchFailed } from './failures.ts';
 import { headerOf, type WireRequest } from './wire.ts';
 
@@ -8,7 +10,8 @@ export interface FetchRequest extends WireRequest, Pick<Request, 'mode' | 'cache
 }
 
 /**
- * Adds Node's headers, except `accept-encoding`, because a server would compress in Node's thread pool.
+ * Returns the request as it's sent. That has Node's default headers, except `accept-encoding`, because a server would
+ * compress in Node's thread pool.
  *
  * @throws TypeError if Node refuses to send the request
  */
@@ -53,6 +56,7 @@ function cacheHeaders({ cache, headers }: FetchRequest): Record<string, string> 
   return bypasses ? { pragma: 'no-cache', 'cache-control': 'no-cache' } : {};
 }
 
+/** The header that says where the body ends: `content-length`, or `transfer-encoding` for a stream. */
 function framingHeader(draft: FetchRequest): Record<string, string> {
   const { method, body, isStreamed } = draft;
   const length = body?.length ?? 0;
@@ -63,7 +67,7 @@ function framingHeader(draft: FetchRequest): Record<string, string> {
   return length > 0 || /^(POST|PUT|PATCH)$/.test(method) ? { 'content-length': `${length}` } : {};
 }
 
-/** @throws TypeError if Node refuses to follow the redirect */
+/** Returns the request that follows a redirect. @throws TypeError if Node refuses to follow the redirect */
 export function redirected(draft: FetchRequest, status: number, location: string): FetchRequest {
   const url = targetOf(location, draft.url);
   if (draft.isStreamed && status !== 303) throw fetchFailed(new Error());

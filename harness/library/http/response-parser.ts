@@ -1,6 +1,9 @@
 import { type Head, headerOf, NO_BYTES, type Output } from './wire.ts';
 
-/** Turns the bytes that a listener writes to its socket into a head and a body, as they come. */
+/**
+ * An incremental parser for an HTTP/1.1 response. It turns the bytes that a `(req, res)` listener writes to its fake
+ * socket (see listener.ts) into a head and chunks of a body, and passes those to an `Output` as they come.
+ */
 export class ResponseParser {
   readonly #output: Output;
   #unread: Buffer = NO_BYTES;
@@ -15,7 +18,7 @@ export class ResponseParser {
     return this.#expects === 'any bytes' || this.#expects === 'nothing';
   }
 
-  /** Returns false if the bytes are no HTTP. */
+  /** Parses the next bytes from the socket. Returns false if they aren't valid HTTP. */
   write(bytes: Buffer): boolean {
     this.#unread = Buffer.concat([this.#unread, bytes]);
     while (this.#expects === 'head') {

@@ -8,6 +8,7 @@ export interface Received extends Head {
   readonly body: ReceivedBody | null;
 }
 
+/** The call of `fetch` that waits for the response. */
 interface Client {
   readonly method: string;
   readonly signal: AbortSignal | null | undefined;
@@ -17,7 +18,10 @@ interface Client {
   hangUp(): void;
 }
 
-/** The client's end of a connection: makes a response of its parts, or the error that Node would. */
+/**
+ * The client's end of a simulated HTTP connection. It resolves `fetch` when the response's head arrives, and feeds the
+ * later parts into the body. If the response is malformed or breaks off, it gives the error that Node would.
+ */
 export class ResponseReader {
   /** Whether the client still waits for something. */
   isOpen = true;
@@ -58,7 +62,7 @@ export class ResponseReader {
     this.#throw(this.isWithinBody ? terminated(why) : fetchFailed(why));
   }
 
-  /** Closes the connection, and leaves unsettled what waits for it. */
+  /** Closes the connection without an error, so promises that wait for the response stay pending. */
   hangUp(): void {
     if (!this.isOpen) return;
     this.#close();
@@ -94,6 +98,7 @@ export class ResponseReader {
   }
 }
 
+/** Why Node's client would refuse a response with this head, if it would. */
 function flawOf(head: Head): FetchFailure | undefined {
   if (head.status < 200) return 'unexpected status';
   if (overflows(head)) return 'headers overflow';

@@ -3,7 +3,7 @@ import { type End, type Head, NO_BYTES, type Output, type ResponsePart } from '.
 
 /**
  * The server's end of a simulated HTTP connection. It buffers what the server writes until the server has to wait for
- * another event, which ends its step. Then it sends the buffer as one message, a `Part` of the response.
+ * another event, which ends its step. Then it sends the buffer as one message, a `ResponsePart`.
  */
 export class ResponseWriter implements Output {
   /** If false, the whole response is buffered until it ends. Replays of older versions need that. */
@@ -32,7 +32,7 @@ export class ResponseWriter implements Output {
     if (this.isStreaming) this.#stepEnd.add(this.#flush);
   }
 
-  /** Replaces all that hasn't been sent yet. */
+  /** Sets the response's head, and discards any head and chunks that haven't been sent yet. */
   writeHead(head: Head): void {
     this.#head = head;
     this.#chunks.length = 0;

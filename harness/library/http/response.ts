@@ -1,3 +1,5 @@
+// The `Response` that the simulated `fetch` resolves with. It behaves like Node's, but reads its body from a
+// `ReceivedBody`, which fills as simulated messages arrive.
 import type { ReceivedBody } from './body.ts';
 import type { Received } from './response-reader.ts';
 
@@ -12,7 +14,10 @@ export function responseOf(fetched: Fetched): Response {
   return new FetchedResponse(fetched) as Response;
 }
 
-/** Node's types declare its methods as fields, which a subclass can't override. */
+/**
+ * `Response` under a narrower type, because Node's types declare its methods as fields, which a subclass can't
+ * override.
+ */
 const Base: new (
   body: null,
   init: ResponseInit,
@@ -99,6 +104,7 @@ class FetchedResponse extends Base {
     if (!this.bodyUsed) this.#fetched.signal?.throwIfAborted();
   }
 
+  /** A real `Response` over the same body, made at the first need. The methods that need a stream delegate to it. */
   #withStream(): Response {
     if (this.#streamed !== undefined) return this.#streamed;
     const { body, headers, signal } = this.#fetched;

@@ -1,3 +1,5 @@
+// `serve()` makes a simulated process an HTTP server. It adapts each supported kind of app to one interface,
+// `WireServer`, and registers that with the run's `Connections`.
 import { METHODS, type RequestListener, STATUS_CODES } from 'node:http';
 import type { Machine } from '../../engine/simulator/machine.ts';
 import { RuleBroken } from '../../engine/simulator/rule-broken.ts';
@@ -46,7 +48,7 @@ async function listenerOf(app: Fastify): Promise<Listener> {
   return (request, response) => app.routing(request, response);
 }
 
-/** Node's server answers by itself what its parser refuses. */
+/** Wraps a server so that an unknown method gets 400 and oversized headers get 431, as from Node's own parser. */
 function behindParser(server: WireServer): WireServer {
   return (request, output, signal) => {
     const { method, url } = request;
@@ -70,6 +72,10 @@ function serverOf(app: Exclude<App, Fastify>): WireServer {
   );
 }
 
+/**
+ * Adapts a `(Request) => Response` handler. An error becomes a 500, or closes the connection if the response has begun.
+ * An error that looks like a bug fails the run instead.
+ */
 function fromHandler(handler: Handler): WireServer {
   return async ({ url, ...sent }, output, signal) => {
     const request = new Request(url, { ...sent, signal } as RequestInit);

@@ -1,10 +1,12 @@
+// The plain forms in which requests and responses pass between the simulated `fetch` and a simulated server, and small
+// functions that read their headers and bodies.
 import { isUtf8 } from 'node:buffer';
 import { maxHeaderSize } from 'node:http';
 import type { FetchFailure } from './failures.ts';
 
 /** What requests and responses have in common. */
 interface Content {
-  /** With names in lower case. */
+  /** The names are in lower case. */
   readonly headers: [name: string, value: string][];
   readonly body: Buffer | null;
 }
@@ -14,11 +16,13 @@ export interface WireRequest extends Content {
   readonly url: URL;
 }
 
+/** A response's status line and headers. */
 export interface Head extends Pick<Content, 'headers'> {
   readonly status: number;
   readonly statusText: string;
 }
 
+/** How a response ends: normally, or with a failure of its connection. */
 export type End = 'complete' | FetchFailure;
 
 /** What one message carries of a response. An ordinary response is a single part. */
@@ -47,7 +51,7 @@ export type WireServer = (
 
 export const NO_BYTES = Buffer.alloc(0);
 
-/** The values of a repeated header are joined with commas. */
+/** Looks up a header by its name in lower case. The values of a repeated header are joined with commas. */
 export function headerOf({ headers }: Pick<Content, 'headers'>, name: string): string | undefined {
   let joined: string | undefined;
   for (const [key, value] of headers)

@@ -10,8 +10,10 @@ import type { Actions, ThreadReply, ThreadData } from './real/thread.ts';
 import { unsimulatedIn } from './sql.ts';
 
 /**
- * A real database. A thread has its sockets, and this one blocks until that answers. So to the simulator, a statement is
- * a computation that takes no time, and an invariant can read rows without `await`.
+ * The simulator's synchronous handle on a real PostgreSQL database. A worker thread (real/thread.ts) has the sockets,
+ * and the simulator's thread blocks until the worker answers. So to the simulator, a statement is a computation that
+ * takes no time, and an invariant can read rows without `await`. A child process, the keeper (real/keeper.ts), creates
+ * the database and removes it in the end.
  */
 export class Database {
   readonly url: string;
@@ -19,14 +21,21 @@ export class Database {
   readonly #thread: Worker;
   readonly #channel = new MessageChannel();
   readonly #hasReplied = new Int32Array(new SharedArrayBuffer(4));
-  /** Invariants ask after every step, but few steps commit anything. */
+  /**
+   * The cached results of `rows`, because invariants ask after every step, but few steps commit anything. A result that
+   * depends on the clock is only valid at `onlyAtMs`.
+   */
   readonly #rows = new Map<string, { rows: readonly object[]; onlyAtMs: number | undefined }>();
-  /** The keys of the answers about locks and the like, which any statement may change. */
+  /** The keys of cached results about locks and other server state, which any statement may change. */
   readonly #fleetingKeys: string[] = [];
   #version = 0;
+  /** Set once the database is stopped or has hung. Each later action fails with this sentence. */
   #whyGone: string | undefined;
 
-  /** @throws Error with one sentence, if there's no server */
+  /**
+   * Creates a scratch database on the server at `url`, or else on a throwaway server. `driver` is the path of `pg`.
+   * @throws Error with one sentence, if there's no server
+   */
   static async create(driver: string, url: string | undefined): Promise<Database> {
     // Detached, so that Ctrl-C doesn't end it before it has cleaned up.
     const keeper = spawn(process.execPath, [beside('keeper')], {
@@ -60,7 +69,10 @@ export class Database {
     });
   }
 
-  /** @throws Runaway if the action fails. An error that a process's statement gets is an answer, and no failure. */
+  /**
+   * Runs one of the worker thread's actions, and blocks until it has the result.
+   * @throws Runaway if the action fails. An error that a process's statement gets is an answer, and no failure.
+   */
   ask<Name extends keyof Actions>(
     name: Name,
     ...args: Parameters<Actions[Name]>
@@ -82,6 +94,7 @@ export class Database {
     return reply.value as never;
   }
 
+  /** The committed rows that an invariant's query finds at the virtual time `nowMs`, from the cache if possible. */
   rows(sql: string, parameters: readonly unknown[], nowMs: number): object[] {
     const key = parameters.length > 0 ? sql + serialize(parameters).toString('latin1') : sql;
     let found = this.#rows.get(key);
@@ -110,6 +123,7 @@ export class Database {
   }
 }
 
+/** Warns that the test uses this feature of PostgreSQL, which isn't simulated. It does nothing for undefined. */
 export function warnOf(unsimulated: string | undefined): void {
   if (unsimulated !== undefined)
     warnings.add(
@@ -122,5 +136,5 @@ function beside(name: 'keeper' | 'thread'): string {
   return fileURLToPath(new URL(`postgres-${name}.js`, import.meta.url));
 }
 
-/** In real time. It's only there to name a server that hangs. */
+/** How long to wait for the worker thread, in real time. The limit only serves to report a server that hangs. */
 const PATIENCE_MS = 120_000;

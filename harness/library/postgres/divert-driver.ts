@@ -1,3 +1,6 @@
+// Patches the project's `pg` package. In a simulated process, a client gets a `SimulatedSocket` in place of a real one,
+// and a pool or client that outlives its process is refused. Outside the simulation, the patches only watch over
+// migrations, so that those can't reach another database than the test's.
 import { AsyncLocalStorage } from 'node:async_hooks';
 import type { EventEmitter } from 'node:events';
 import type { Machine } from '../../engine/simulator/machine.ts';
@@ -48,6 +51,7 @@ function divertDriver(path: string): void {
 
 const diverted = new Set<string>();
 
+/** Patches a method so that `check` runs before each call. `check` may throw, or change the arguments. */
 function before<T extends object>(
   prototype: T,
   method: string,
@@ -77,7 +81,10 @@ function refuseSharing(): never {
   );
 }
 
-/** Node would throw the bare error, which looks like a rejection that `mayReject` could allow. */
+/**
+ * Fails the run if `pg` emits an 'error' event that has no listener. Node would throw the bare error, which looks like
+ * a rejection that `mayReject` could allow.
+ */
 function checkListener(emitter: EventEmitter, [event, error]: unknown[]): void {
   if (event !== 'error' || !isSimulated() || emitter.listenerCount('error') > 0) return;
   const { id, hasCrashed } = running.host as Machine;
@@ -112,10 +119,13 @@ export async function onlyReaching(
 }
 
 const scopes = new Set<AsyncLocalStorage<string>>();
-/** For each database whose migration is running. */
+/** The function that rewrites SQL, for each database whose migration is running. */
 const rewrites = new Map<string, (sql: string) => string>();
 
-/** `pg` takes a string, an object with `text`, or one that submits itself, such as a cursor. The last stays as it is. */
+/**
+ * Applies the running migration's rewrite to a query. `pg` takes a string, an object with `text`, or an object that
+ * submits itself, such as a cursor. The last kind stays as it is.
+ */
 function rewriteQuery({ database }: PgClient, query: unknown): unknown {
   const rewrite = rewrites.get(database);
   if (rewrite === undefined) return query;
@@ -126,6 +136,7 @@ function rewriteQuery({ database }: PgClient, query: unknown): unknown {
   return rewritten === text ? query : { ...Object(query), text: rewritten };
 }
 
+/** Throws if a running migration uses a client of another database than its own. */
 function checkReal({ database }: PgClient): void {
   for (const scope of scopes)
     if ((scope.getStore() ?? database) !== database)

@@ -1,3 +1,5 @@
+// Finds and loads the driver, which is the project's own copy of the package `pg`, and declares the parts of its API
+// that the library uses.
 import type { EventEmitter } from 'node:events';
 import { createRequire, Module } from 'node:module';
 import type { Duplex } from 'node:stream';

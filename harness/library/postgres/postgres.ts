@@ -1,3 +1,6 @@
+// The library's `postgres()`, and the entry to this folder. It creates a real scratch database, runs the user's schema
+// and seed, and takes the snapshot from which each run starts. In a run, a statement goes from `pg` through socket.ts
+// and the simulated network (sessions.ts) to database.ts, and from there to the real server (real/).
 import { checkKnown, refuse } from '../../engine/guarantee/system.ts';
 import type { Machine } from '../../engine/simulator/machine.ts';
 import { Process, type ProcessId } from '../../engine/simulator/process.ts';

@@ -1,3 +1,7 @@
+// Simulates the connections between processes and a PostgreSQL database. Each statement and each answer is a simulated
+// message, so faults can delay or lose it. When a statement arrives, the real server runs it (see database.ts), and
+// either answers or reports which sessions block it. Everything that takes time happens here, in virtual time:
+// timeouts, deadlock detection, and the moment between a write and its automatic commit.
 import { refuse } from '../../engine/guarantee/system.ts';
 import { symptomOf } from '../../engine/simulator/connection-faults.ts';
 import type { Machine } from '../../engine/simulator/machine.ts';
@@ -24,6 +28,7 @@ import { answerText, withoutValues } from './wording.ts';
 
 export type ConnectionFailure = `connection ${'refused' | 'reset' | 'timed out' | 'closed'}`;
 
+/** The client's socket, as a session sees it. */
 export interface ClientEnd {
   receive(bytes: Buffer): void;
   fail(failure: ConnectionFailure): void;
@@ -32,7 +37,7 @@ export interface ClientEnd {
 /** One connection of a client to a database. */
 export interface DatabaseSession {
   readonly index: number;
-  /** Tells it from the client's other open connections in a diagram, from 1. */
+  /** The session's number among the client's open connections, from 1. Diagrams show it to tell them apart. */
   readonly nth: number;
   readonly client: Machine;
   readonly server: Machine;
@@ -40,14 +45,17 @@ export interface DatabaseSession {
   readonly settings: string;
   /** Undefined once the client has hung up. */
   socket: ClientEnd | undefined;
-  /** `abandoned` if the server knows that the client is gone, but has a statement to finish. */
+  /**
+   * The session's state on the server. It's `unknown` until the login arrives, and `abandoned` if the server knows that
+   * the client is gone, but has a statement to finish.
+   */
   onServer: 'unknown' | 'open' | 'abandoned' | 'closed';
   /**
    * Whether the fault 'hang' has struck. Neither end then learns that the other has gone, so an open transaction keeps
    * its locks until the server itself ends the session.
    */
   isHung: boolean;
-  /** The last that the client has sent, and the last that has reached the server. */
+  /** `latest` is the last exchange that the client has begun, and `lastRun` the last statement to reach the server. */
   latest?: Exchange;
   lastRun?: Exchange;
 }
@@ -59,7 +67,7 @@ interface Exchange {
   readonly statement: Statement | undefined;
   state: 'sent' | 'running' | 'answered' | 'over';
   answer?: readonly Frame[];
-  /** The sessions for whose locks it waits. */
+  /** The indexes of the sessions for whose locks the statement waits. */
   blockers?: readonly number[];
 }
 
@@ -84,7 +92,7 @@ export class DatabaseSessions extends Transport<Exchange> {
     return this.#preciseSql && this.#databases.size > 0;
   }
 
-  /** Called at each start of a database's process. The first of a run puts the seed back. */
+  /** Called at each start of a database's process. The first start of a run resets the database to its seed rows. */
   listen(server: Machine, database: Database): void {
     if (this.#databases.has(server)) return;
     if ([...this.#databases.values()].includes(database))
@@ -93,7 +101,7 @@ export class DatabaseSessions extends Transport<Exchange> {
     for (const name of database.ask('reset', this.#preciseSql)) warnOf(name);
   }
 
-  /** Connects the running process. */
+  /** Opens a session from the running process to the database at `host`, and sends its login. */
   open(socket: ClientEnd, host: string, settings: string): DatabaseSession {
     const client = running.host as Machine;
     const [server, database] = this.#databaseAt(host);
@@ -114,6 +122,7 @@ export class DatabaseSessions extends Transport<Exchange> {
     return session;
   }
 
+  /** Sends a statement to the server, or a login if there's no `statement`. `text` is what diagrams show. */
   send(session: DatabaseSession, text: string, statement?: Statement): void {
     const { client, server, nth } = session;
     if (client.hasCrashed) return;
@@ -124,7 +133,7 @@ export class DatabaseSessions extends Transport<Exchange> {
     client.send(server.id, { type, shape: withoutValues(text), $request: id });
   }
 
-  /** The client is gone. As on a real server, a statement that's on its way or waits for a lock still runs. */
+  /** Closes the client's end. As on a real server, a statement that's on its way or waits for a lock still runs. */
   hangUp(session: DatabaseSession): void {
     session.socket = undefined;
     const { client, server } = session;
@@ -172,7 +181,7 @@ export class DatabaseSessions extends Transport<Exchange> {
     this.#report(database.ask('run', index, { ...statement, ...context }));
   }
 
-  /** Sends the answers that the database has given, and starts the timeouts of those who wait. */
+  /** Sends the answers that the database has given, and schedules the timeouts and commits of the other statements. */
   #report(outcomes: readonly StatementOutcome[]): void {
     for (const outcome of outcomes) {
       const exchange = this.#all[outcome.session]?.latest as Exchange;
@@ -191,6 +200,7 @@ export class DatabaseSessions extends Transport<Exchange> {
       this.#closeIfAbandoned(this.#all[session] as DatabaseSession);
   }
 
+  /** Commits a write outside a transaction after `COMMIT_MS`, so that other sessions can race with it. */
   #commitLater(exchange: Exchange): void {
     const { index, client, server, database } = exchange.session;
     exchange.blockers &&= [];
@@ -215,6 +225,7 @@ export class DatabaseSessions extends Transport<Exchange> {
     server.send(client.id, { type, shape: withoutValues(type), $response: exchange.id });
   }
 
+  /** Notes in the trace that a statement waits for a lock, and schedules the timeouts that may cancel it. */
   #wait(
     exchange: Exchange,
     { blockers, timeouts }: Extract<StatementOutcome, { blockers: unknown }>,
@@ -243,6 +254,7 @@ export class DatabaseSessions extends Transport<Exchange> {
     cancel(DEADLOCK_TIMEOUT_MS, 'deadlock', () => this.#waitsForItself(exchange));
   }
 
+  /** Detects a deadlock: whether the wait-for graph leads from this statement back to its own session. */
   #waitsForItself({ session, blockers }: Exchange): boolean {
     // A set also visits what's added on the way.
     const reached = new Set(blockers);
@@ -302,7 +314,10 @@ export class DatabaseSessions extends Transport<Exchange> {
     else this.#fail(session, isRefused ? 'connection refused' : 'connection reset', NOTICE_MS);
   }
 
-  /** Tells the client, if it's still there by then, and can be reached. */
+  /**
+   * Breaks the client's socket after a delay, if the client is still there and can be reached. `lastWords` is an error
+   * from the server, which the client gets first.
+   */
   #fail(
     session: DatabaseSession,
     failure: ConnectionFailure,
@@ -319,7 +334,10 @@ export class DatabaseSessions extends Transport<Exchange> {
     });
   }
 
-  /** Plans a step, which leaves nothing in the trace unless it's still due. A pause may hold it up once more. */
+  /**
+   * Schedules a step of a machine, which leaves nothing in the trace unless `isDue` still holds by then. `isDue` is
+   * asked twice, because a paused machine runs the step even later.
+   */
   #after(ms: number, machine: Machine, label: string, isDue: () => boolean, act: () => void): void {
     this.world.faultAt(this.world.nowMs + ms, () => {
       if (machine.up && isDue()) this.world.call(machine.id, label, () => isDue() && act());
@@ -331,11 +349,14 @@ export class DatabaseSessions extends Transport<Exchange> {
 const COMMIT_MS = 5;
 /** The epoch, as the server writes it in any time zone. */
 const SEED_TIME = /(2024-01-01|2023-12-31) \d\d:\d\d:00(?!\.)/;
-/** Syntax errors and unknown names, but neither "already exists" nor "permission denied". */
+/** The SQLSTATE codes of syntax errors and unknown names, but neither "already exists" nor "permission denied". */
 const MISTAKE = /^42(?!501|P0[467]|701|710|723)/;
-/** A value that doesn't fit its type, or a missing one. */
+/** The SQLSTATE codes of a value that doesn't fit its type, or is missing. */
 const BAD_VALUE = /^(22|23502)/;
-/** As for HTTP. A kernel would try for minutes, and most runs would end before it gave up. */
+/**
+ * How long a client takes to notice a network partition, which is the same as for HTTP. A kernel would try for minutes,
+ * and most runs would end before it gave up.
+ */
 const PARTITION_TIMEOUT_MS = 10_000;
 /** PostgreSQL's default. A statement that has waited so long looks for a cycle, and gives way if it's in one. */
 const DEADLOCK_TIMEOUT_MS = 1_000;

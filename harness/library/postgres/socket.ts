@@ -13,7 +13,10 @@ import { whyRefused } from './sql.ts';
 import { type Frame, framesIn, settingsIn, statementIn } from './wire.ts';
 import { statementText } from './wording.ts';
 
-/** As much of `net.Socket` as `pg` uses. It collects what `pg` writes into whole statements, and sends one at a time. */
+/**
+ * The socket that `pg` gets in a simulated process, with as much of `net.Socket` as `pg` uses. It collects the protocol
+ * messages that `pg` writes into whole statements, and hands one at a time to the run's `DatabaseSessions`.
+ */
 export class SimulatedSocket extends EventEmitter implements ClientEnd {
   writable = true;
   destroyed = false;
@@ -23,7 +26,7 @@ export class SimulatedSocket extends EventEmitter implements ClientEnd {
   #frames: Frame[] = [];
   /** The SQL of prepared statements, by their names. */
   readonly #prepared = new Map<string, string>();
-  /** Sends each statement that has no answer yet. The first has been sent. */
+  /** A queue of functions that each send one unanswered statement. Only the first of them has been called. */
   readonly #unanswered: (() => void)[] = [];
 
   constructor(host: string) {
@@ -95,7 +98,7 @@ function refuse(why: string): never {
   throw new Runaway(`${culprit()} sent a statement that fuzz refuses: ${why}.`);
 }
 
-/** As Node words them. If the other end closes a socket, there's no error, and `pg` makes its own. */
+/** Node's message for each failure. If the other end closes a socket, there's no error, and `pg` makes its own. */
 const ERRORS: Record<ConnectionFailure, string | undefined> = {
   'connection refused': 'connect ECONNREFUSED',
   'connection reset': 'read ECONNRESET',

@@ -1,4 +1,10 @@
-/** Changes the code of some SQL, and apart from that its strings, quoted names and comments. */
+// Inspects SQL with regular expressions, without a parser. It separates code from strings and comments, and recognizes
+// the statements that the simulation has to refuse, warn about, or treat specially.
+
+/**
+ * Rewrites SQL piece by piece. Strings, quoted names and comments go through `mapQuoted`, and the code between them
+ * through `mapCode`.
+ */
 export function mapSql(
   sql: string,
   mapCode: (code: string) => string,
@@ -60,7 +66,7 @@ const KEYWORD_IN_EXECUTE =
 const UNSIMULATED =
   /\b(timeofday|gen_random_bytes|gen_salt|uuid_generate_v1\w*|pg_backend_pid|txid_current|pg_current_xact_id)(?=\s*\()|\b(age|uuidv7)\([^,()]+\)|\b(current_time|localtime|xmin|pg_stat_\w+|(transaction|idle_session|deadlock|show\s+\w+)_timeout)\b/i;
 
-/** These three may match too much, which only costs time. */
+/** This pattern and the next two say what may not be cached or reused. A false match only costs time. */
 export const READS_CLOCK =
   /\b(now|uuidv7|localtimestamp|current_date|(current|clock|statement|transaction)_timestamp)\b/i;
 export const READS_SERVER_STATE =

@@ -54,7 +54,7 @@ export const WELCOME: readonly Frame[] = [
   { type: 'Z', body: 'I' },
 ];
 
-/** Of an error or a notice. */
+/** The SQLSTATE code and the message of an ErrorResponse or a NoticeResponse. */
 export function reportIn({ body }: Frame): { code: string; message: string } {
   const fields = body.split('\0');
   const field = (letter: string) => utf8(fields.find((each) => each[0] === letter)?.slice(1));
@@ -78,7 +78,10 @@ export function settingsIn(startup: Buffer): string {
   return settings.join(' ');
 }
 
-/** @param prepared The SQL of a session's prepared statements, by their names. New ones are added. */
+/**
+ * Extracts the SQL and the parameters from a statement's Query, Parse and Bind messages.
+ * @param prepared The SQL of a session's prepared statements, by their names. New ones are added.
+ */
 export function statementIn(frames: readonly Frame[], prepared: Map<string, string>) {
   let sql = '';
   let parameters: (string | null)[] = [];

@@ -1,3 +1,4 @@
+// Turns SQL statements and their answers into the short texts that a counterexample shows.
 import { shorten } from '../../engine/text/wrap.ts';
 import { mapSql } from './sql.ts';
 import { columnsIn, errorIn, type Frame, valuesIn } from './wire.ts';
@@ -12,7 +13,7 @@ export function statementText(sql: string, parameters: readonly (string | null)[
   return filled.replaceAll(/\s+/g, ' ').trim();
 }
 
-/** An error, the first rows, or what the server calls the command, such as `UPDATE 1`. */
+/** An answer on one line: an error, the first rows, or what the server calls the command, such as `UPDATE 1`. */
 export function answerText(frames: readonly Frame[]): string {
   const error = errorIn(frames);
   if (error) return `error ${error.code}: ${error.message}`;
@@ -29,7 +30,10 @@ export function answerText(frames: readonly Frame[]): string {
   return rows.length > 0 ? shown.join('; ').replaceAll(/\s+/g, ' ') : 'no rows';
 }
 
-/** Storms aim at each kind of message, but can't tell texts with digits apart. */
+/**
+ * Removes the values from a text, which leaves its kind. Storms aim faults at each kind of message, but can't tell
+ * texts with digits apart.
+ */
 export function withoutValues(text: string): string {
   return text.replaceAll(/'[^']*'|=\S+|\d/g, '');
 }

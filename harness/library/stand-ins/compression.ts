@@ -1,8 +1,10 @@
+// Stand-ins for `CompressionStream` and `DecompressionStream` in simulated processes. Node's own work in its thread
+// pool, whose timing no seed controls, so these use the synchronous functions of zlib.
 import zlib from 'node:zlib';
 import { allowSyncResources } from '../outside.ts';
 import { bytesOf } from './subtle.ts';
 
-/** For each class of the web, the function of zlib that does the work of each format. */
+/** For each of the two web classes, the function of zlib that does the work of each format. */
 export const CODECS = {
   CompressionStream: {
     gzip: zlib.gzipSync,

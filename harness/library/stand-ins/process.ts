@@ -1,3 +1,5 @@
+// Stand-ins for parts of Node's `process` object during a test. `process.exit()` crashes only the simulated process
+// that calls it, and each simulated process has its own listeners for signals and 'exit'.
 import { EventEmitter } from 'node:events';
 import { syncBuiltinESMExports } from 'node:module';
 import type { Machine } from '../../engine/simulator/machine.ts';
@@ -57,9 +59,10 @@ export async function turnEventLoop(): Promise<void> {
 }
 
 let isTurning = false;
-/** Taken now, because a test may install fake timers. */
+/** Saved when this module loads, because a test may install fake timers. */
 const realImmediate = setImmediate;
 
+/** Returns a method of `process` that calls `simulated` while a simulated handler runs, and otherwise the real one. */
 function inHandlers(name: string, simulated: TimerCallback): TimerCallback {
   const real = Reflect.get(process, name) as TimerCallback;
   return (...args) => (running.handler === '' ? real : simulated).apply(process, args);
@@ -83,7 +86,10 @@ function kill(pid: number, signal: string | number = 'SIGTERM'): true {
   return true;
 }
 
-/** As after any crash within a step, code that catches the error goes on without any effect. */
+/**
+ * Crashes the running process, which restarts after `RESTART_MS`. As after any crash within a step, code that catches
+ * the error goes on without any effect.
+ */
 function crash(called: string): never {
   if (!isSimulated())
     throw new RuleBroken(
@@ -113,7 +119,10 @@ function noteSignal(event: string | symbol): void {
 }
 
 const emitters = new WeakMap<object, EventEmitter>();
-/** Long enough for others to notice, and for a process that always exits not to flood its run. */
+/**
+ * How long a process stays down after it has exited. That's long enough for others to notice, and for a process that
+ * always exits not to flood its run.
+ */
 const RESTART_MS = 1_000;
 const EMITTER = [
   'on',

@@ -1,3 +1,6 @@
+// Replaces Node's sources of nondeterminism (clocks, timers, random numbers and the thread pool) with stand-ins that
+// use the simulation's virtual time and seed. The replacements are installed for good when this file is imported, but
+// each only takes effect while a simulated process runs in `fuzz`. All other callers get the real function.
 import { AsyncResource } from 'node:async_hooks';
 import nodeCrypto from 'node:crypto';
 import fs from 'node:fs';
@@ -16,8 +19,8 @@ import { subtle } from './subtle.ts';
 import { type TimerCallback, callbackTimers, promiseTimers, timeoutSignal } from './timers.ts';
 
 /**
- * Gives code that was written for Node the clock, the timers and the random numbers of the process that calls it. Returns
- * the function that ends that.
+ * Switches the stand-ins on, so that code that was written for Node gets the clock, the timers and the random numbers
+ * of the process that calls it. Returns a function that switches them off.
  */
 export function standIn(): () => void {
   if ('clock' in setTimeout)
@@ -31,19 +34,19 @@ let isOn = false;
 /** Whether the code that's running belongs to a process in `fuzz`. */
 export const isSimulated = (): boolean => isOn && running.handler !== '';
 const host = (): Machine => running.host as Machine;
-/** Not from 0, which much code takes for "never". */
+/** The date at which every run begins. It isn't 0, which much code takes for "never". */
 export const EPOCH_MS = Date.UTC(2024, 0);
 /** What `Date.now()` says on a machine. */
 export const dateOf = (machine: Machine): number => EPOCH_MS + Math.floor(machine.now());
 const now = (): number => dateOf(host());
 const monotonicMs = (): number => host().now() - host().clock.offsetMs;
-const below = (n: number): number => Math.floor(host().random() * n);
+const randomBelow = (n: number): number => Math.floor(host().random() * n);
 
-function soon(call: TimerCallback, ...args: unknown[]): void {
+function queueOwnedMicrotask(call: TimerCallback, ...args: unknown[]): void {
   void Promise.resolve().then(() => call(...args));
 }
 
-/** The queue of `process.nextTick`. The promise tells whose callback it is. */
+/** The simulated queue of `process.nextTick`, which `Awaits` drains. The promise's owner is the callback's process. */
 export const ticks: { readonly promise: Promise<unknown>; readonly run: () => void }[] = [];
 
 function nextTick(call: TimerCallback, ...args: unknown[]): void {
@@ -56,13 +59,17 @@ function hrtime([seconds, ns] = [0, 0]): [number, number] {
   return [Math.floor(passedNs / 1e9), passedNs % 1e9];
 }
 
-/** `offset` and `size` count elements. */
-function fill<T extends ArrayBufferView | ArrayBuffer>(target: T, offset = 0, size?: number): T {
+/** Fills a buffer with the process's seeded random bytes. `offset` and `size` count elements. */
+function fillRandomly<T extends ArrayBufferView | ArrayBuffer>(
+  target: T,
+  offset = 0,
+  size?: number,
+): T {
   const view = ArrayBuffer.isView(target) ? target : new DataView(target);
   const width = (view as Uint8Array).BYTES_PER_ELEMENT ?? 1;
   const bytes = new Uint8Array(view.buffer, view.byteOffset, view.byteLength);
   const drawn = new Uint8Array(size === undefined ? bytes.length - offset * width : size * width);
-  for (let at = 0; at < drawn.length; at++) drawn[at] = below(256);
+  for (let at = 0; at < drawn.length; at++) drawn[at] = randomBelow(256);
   bytes.set(drawn, offset * width);
   return target;
 }
@@ -73,10 +80,10 @@ function randomInt(min: number, max?: number): number {
   if (max === undefined) return randomInt(0, min ?? NaN);
   const isRange = Number.isSafeInteger(min) && Number.isSafeInteger(max) && min < max;
   // Otherwise, Node throws its own error.
-  return isRange ? min + below(max - min) : realRandomInt(min, max);
+  return isRange ? min + randomBelow(max - min) : realRandomInt(min, max);
 }
 
-/** If the last argument is a callback, that gets the result in a later step. */
+/** Adds Node's optional callback to a function. If the last argument is one, it gets the result in a later step. */
 function withCallback(draw: (...args: never[]) => unknown): TimerCallback {
   return (...args) => {
     const callback = typeof args.at(-1) === 'function' && (args.pop() as TimerCallback);
@@ -89,11 +96,14 @@ const uuid = Buffer.from('xxxxxxxx-xxxx-4xxx-8xxx-xxxxxxxxxxxx');
 const RANDOM_DIGITS = [...uuid.keys()].filter((at) => uuid[at] === 'x'.charCodeAt(0));
 
 function randomUUID(): string {
-  for (const at of RANDOM_DIGITS) uuid[at] = '0123456789abcdef'.charCodeAt(below(16));
+  for (const at of RANDOM_DIGITS) uuid[at] = '0123456789abcdef'.charCodeAt(randomBelow(16));
   return uuid.toString('latin1');
 }
 
-/** For good, because a package may keep what it finds when it loads. Outside handlers, nothing changes. */
+/**
+ * Replaces methods of `owner` with proxies that call the stand-in in a simulated process, and the real method
+ * elsewhere. They're never removed, because a package may keep what it finds when it loads.
+ */
 export function replace(
   owner: object,
   standIns: Record<string, (...args: never[]) => unknown>,
@@ -106,6 +116,7 @@ export function replace(
   }
 }
 
+/** Lets processes call the matching synchronous functions, which would otherwise be refused as real I/O. */
 function allowComputing(owner: object, names: RegExp): void {
   for (const name of Object.keys(owner).filter((key) => names.test(key))) {
     const real = Reflect.get(owner, name) as TimerCallback;
@@ -113,7 +124,7 @@ function allowComputing(owner: object, names: RegExp): void {
   }
 }
 
-replace(globalThis, { ...callbackTimers, queueMicrotask: soon });
+replace(globalThis, { ...callbackTimers, queueMicrotask: queueOwnedMicrotask });
 replace(timers, callbackTimers);
 replace(promises, promiseTimers);
 replace(promises.scheduler, {
@@ -127,15 +138,15 @@ replace(process.hrtime, { bigint: () => BigInt(Math.round(monotonicMs() * 1e6)) 
 replace(process, { hrtime, uptime: () => monotonicMs() / 1e3, nextTick });
 replace(Math, { random: () => host().random() });
 replace(Object.getPrototypeOf(crypto) as object, {
-  getRandomValues: (array) => fill(array),
+  getRandomValues: (array) => fillRandomly(array),
   randomUUID,
 });
 replace(nodeCrypto, {
   randomUUID,
-  randomBytes: withCallback((size: number) => fill(Buffer.alloc(size))),
+  randomBytes: withCallback((size: number) => fillRandomly(Buffer.alloc(size))),
   randomInt: withCallback(randomInt),
-  randomFill: withCallback(fill),
-  randomFillSync: fill,
+  randomFill: withCallback(fillRandomly),
+  randomFillSync: fillRandomly,
 });
 replace(Object.getPrototypeOf(crypto.subtle) as object, subtle);
 replace(fs, outputWriters(fs));

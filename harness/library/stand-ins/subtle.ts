@@ -1,3 +1,5 @@
+// Stand-ins for the Web Crypto API in simulated processes. Node computes `crypto.subtle` in its thread pool, whose
+// timing no seed controls, so these get the same results from the synchronous functions of `node:crypto`.
 import {
   constants,
   createHash,
@@ -39,7 +41,10 @@ export const subtle = {
   }),
 };
 
-/** If `compute` throws or has no result, Node's own method rejects with the right error, or is refused for its thread. */
+/**
+ * Makes a method that resolves at once with the result of `compute`. If that throws or has no result, Node's own method
+ * is called, which rejects with the right error, or is refused because it needs a thread.
+ */
 function atOnce<A extends unknown[]>(
   method: keyof typeof crypto.subtle,
   compute: (...args: A) => unknown,

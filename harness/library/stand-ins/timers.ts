@@ -1,3 +1,6 @@
+// Stand-ins for `setTimeout`, `setInterval`, `setImmediate`, their versions with promises, and `AbortSignal.timeout`.
+// Each sets a named timer of the running simulated process, so it runs out in virtual time, and a crash cancels it.
+// stand-ins.ts installs them.
 import { AsyncResource } from 'node:async_hooks';
 import timers from 'node:timers';
 import type { Machine } from '../../engine/simulator/machine.ts';
@@ -11,7 +14,7 @@ type Options = { readonly signal?: AbortSignal };
 class Timer {
   readonly #host = running.host as Machine;
   readonly #callbacks = (this.#host.callbacks ??= new Map());
-  readonly #stem: string;
+  readonly #baseName: string;
   readonly #ms: number;
   readonly #run: () => unknown;
   /** Undefined while it isn't running. */
@@ -23,9 +26,9 @@ class Timer {
   constructor(call: TimerCallback, args: readonly unknown[], ms: number, repeats = false) {
     // Node throws its own error.
     if (typeof call !== 'function') realSetTimeout(call);
-    // It carries the stores of AsyncLocalStorage to the callback.
+    // This resource carries the stores of AsyncLocalStorage to the callback.
     const context = new AsyncResource('kata.timer', { requireManualDestroy: true });
-    this.#stem = call.name || (repeats ? 'setInterval' : 'setTimeout');
+    this.#baseName = call.name || (repeats ? 'setInterval' : 'setTimeout');
     this.#ms = ms;
     this.#run = () => {
       if (!repeats) this.#freeName();
@@ -74,10 +77,13 @@ class Timer {
     return (this.#id ??= known.push(this));
   }
 
-  /** The same names again and again, so that a story can tell when a run goes round in circles. */
+  /**
+   * Registers the callback under the first free name: `poll`, `poll 2`, and so on. Names are reused, so that a story
+   * can tell when a run goes round in circles.
+   */
   #takeName(): string {
-    let name = this.#stem;
-    for (let nth = 2; this.#callbacks.has(name); nth++) name = `${this.#stem} ${nth}`;
+    let name = this.#baseName;
+    for (let nth = 2; this.#callbacks.has(name); nth++) name = `${this.#baseName} ${nth}`;
     this.#callbacks.set(name, this.#run);
     return name;
   }

@@ -10,7 +10,10 @@ interface Connection {
   begin?: string | undefined;
 }
 
-/** The rows with remarks on open transactions. Only one of each sort becomes a clue, since a pool may have many. */
+/**
+ * Adds remarks on open transactions to a timeline's rows. A row of the kind 'clue' is among the last to be dropped, and
+ * only one of each sort becomes a clue, since a pool may have many connections.
+ */
 export function withConnectionClues(
   rows: readonly TimelineRow[],
   trace: Trace,
@@ -35,6 +38,10 @@ export function withConnectionClues(
   });
 }
 
+/**
+ * Follows BEGIN, COMMIT and ROLLBACK on each connection. Finds the transactions that were never ended (`leftOpen`), and
+ * those begun within another (`nested`), as when a connection returns to its pool in mid-transaction.
+ */
 function followTransactions(trace: Trace) {
   /** The connection of each request. */
   const connections = new Map<string, Connection>();

@@ -1,6 +1,9 @@
+// Connects the events of a trace that belong to one request: its sending, its arrival, its response, and any failure or
+// timeout. The library's reports look such relations up here when they draw a failed run.
 import type { Trace, TraceEvent } from '../../engine/simulator/trace.ts';
 import type { ServiceMessage } from '../service.ts';
 
+/** The message that an event carries, read as a request or a response. It's empty for other events. */
 export function envelopeOf(event: TraceEvent): Partial<ServiceMessage> {
   return Object('message' in event ? event.message : undefined);
 }
@@ -57,6 +60,7 @@ export class Exchanges {
     return this.#byRequest.get(requestOf(event)) ?? [];
   }
 
+  /** Whether a message took more than twice as long as the run's fastest one. */
   isLate(arrival: TraceEvent): boolean {
     return this.#latencyMs(arrival) > 2 * this.#minLatencyMs;
   }

@@ -119,7 +119,7 @@ interface ClassifiedRow extends TimelineRow {
   readonly frequency: number;
   /** Whether at least `MIN_REPEATS` rows have its template. */
   readonly isCommon: boolean;
-  /** The last message like it had other values or another answer, and that seldom happens. */
+  /** Whether the previous message like this one had other values or another answer, and that change seldom happens. */
   readonly isRareChange: boolean;
 }
 
@@ -156,5 +156,5 @@ function frequencies(texts: readonly string[]): (rowIndex: number) => number {
 
 const NEVER_ROUTINE = new Set<TimelineRow['kind']>(['fault', 'clue', 'call']);
 const EVENTFUL_KINDS = new Set<TimelineRow['kind']>([...NEVER_ROUTINE, 'mishap', 'state']);
-/** What happens only twice is often the bug. */
+/** From this many similar rows on, they count as routine. What happens only twice is often the bug. */
 const MIN_REPEATS = 3;

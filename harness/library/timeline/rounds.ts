@@ -8,7 +8,7 @@ import { maskNumbers } from './templates.ts';
 
 /** All that follows from one call, timer or fault, such as one pass of a polling loop. */
 export interface Round {
-  /** The round that set its timer. */
+  /** The round from which this one follows, usually the one that set its timer. */
   readonly parent: Round | undefined;
   /** The texts of its requests, without numbers. A loop without a timer begins a new round when it sends one again. */
   readonly sent: Set<string>;

@@ -103,7 +103,10 @@ export function rowsOf(
       }));
   }
 
-  /** A restart is compared with the fields before the crash, which shows what was forgotten. */
+  /**
+   * The rows for the fields that a step has changed. A restart is compared with the fields before the crash, which
+   * shows what was forgotten.
+   */
   function changedFieldRows(step: TraceEvent): RowContent[] {
     const after = trace.changes?.get(step.index)?.after;
     if (after === undefined) return [];

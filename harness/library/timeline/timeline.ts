@@ -1,3 +1,6 @@
+// Prints a failed run of `fuzz` as a table that fits on one screen, for runs that are too long for a sequence diagram.
+// rows.ts turns the events into rows, and folding.ts folds repeats and ranks the rest. This file picks the most
+// important rows that fit, and lays them out.
 import { count } from '../../engine/simulator/show.ts';
 import type { Trace } from '../../engine/simulator/trace.ts';
 import { plural } from '../../engine/text/plural.ts';
@@ -41,7 +44,10 @@ export class Timeline {
     this.folded = all.length - rows.length;
   }
 
-  /** At most `height` lines. Rows are only squeezed if work would be left out otherwise. */
+  /**
+   * Renders the timeline in at most `height` lines. A tighter layout is only used if rows of the rank `work` or better
+   * would be left out otherwise.
+   */
   lines(height: number): readonly string[] {
     const best = this.#byImportance().slice(0, height);
     const work = best.filter(({ rank }) => rank <= RANKS.work);
@@ -61,7 +67,7 @@ export class Timeline {
     return [head, ...body, ...this.#foot(rows)];
   }
 
-  /** Counts what's missing, and names the most repeated request if no row does. */
+  /** The footer, which counts the dropped and folded rows, and names the most repeated request if no shown row does. */
   #foot(shown: readonly RankedRow[]): readonly string[] {
     const dropped = this.#rows.length - shown.length;
     const most = mostRepeated(this.#rows);
@@ -73,7 +79,7 @@ export class Timeline {
     return missing.length > 0 ? [shorten(`  … ${missing.join(', ')}`, this.#width)] : [];
   }
 
-  /** By rank, then the rarest, then the latest. */
+  /** Sorts the rows with the most important first: by rank, then the rarest, then the latest. */
   #byImportance(): RankedRow[] {
     const rankOf = (row: RankedRow) => (this.#marked.has(row) ? -1 : row.rank);
     return this.#rows
@@ -113,7 +119,7 @@ function mostRepeated(rows: readonly RankedRow[]): RankedRow | undefined {
     .toSorted((a, b) => b.repeats.length * b.text.length - a.repeats.length * a.text.length)[0];
 }
 
-/** A long request that an earlier row spells out only refers to that row. */
+/** Shortens a long request that an earlier row spells out to a reference, such as "the same as shop's #3". */
 function withDitto(row: RankedRow, rows: readonly RankedRow[]): RankedRow {
   const [, request = '', id] = /^(.*)( #\d+.*)$/.exec(row.text) ?? [];
   const first = rows.find(({ text }) => text.startsWith(`${request} #`)) ?? row;
@@ -145,13 +151,13 @@ interface Layout {
 }
 
 const TIGHTEST: Layout = { letters: 120, isTight: true };
-/** In the order in which they're tried. */
+/** The layouts in the order in which they're tried, from roomy to tight. */
 const LAYOUTS: readonly Layout[] = [
   { letters: 400, isTight: false },
   { letters: 400, isTight: true },
   { letters: 180, isTight: true },
 ];
-/** The heading has room for one. */
+/** Explanations of notation, each with the pattern that shows the need for it. The heading has room for only one. */
 const LEGENDS = [
   [/\B@\d/, '   (@n is Date.now() at n ms)'],
   [/ {2}\[2\] [a-z]/i, '   ([2] is a second connection)'],

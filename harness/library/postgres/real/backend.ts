@@ -2,7 +2,10 @@ import type { Duplex } from 'node:stream';
 import type { PgClient } from '../driver.ts';
 import { bytesOf, type Frame, framesIn, query, sizeOf } from '../wire.ts';
 
-/** A real connection that carries raw messages. `pg` has only logged in, with whatever password and TLS that takes. */
+/**
+ * A connection to one backend (server process) of the real PostgreSQL, over which the scheduler sends raw protocol
+ * messages. `pg` only logs in, with whatever password and TLS that takes, and then this class takes over its socket.
+ */
 export class Backend {
   readonly pid: number;
   /** Idle, in a transaction, or in one that has failed. */

@@ -9,12 +9,13 @@ import { connect } from '../driver.ts';
 import { dropRoles } from '../migration-role.ts';
 import { startServer, type Undo } from './server.ts';
 
+/** The parent's one message: the path of `pg`, and the server's URL, or undefined for a throwaway server. */
 export type KeeperOrder = { readonly driver: string; readonly url: string | undefined };
 export type KeeperReport = { readonly url: string } | { readonly error: string };
 
-/** The first with `drop database … with (force)`. */
+/** The first version of PostgreSQL that has `drop database … with (force)`. */
 const MIN_VERSION = 13;
-/** In real time, for an address at which nothing answers. */
+/** How long to wait, in real time, for an address at which nothing answers. */
 const CONNECT_TIMEOUT_MS = 20_000;
 
 const undos: Undo[] = [];

@@ -1,3 +1,7 @@
+// Makes a real PostgreSQL server deterministic, by controlling when each statement of the simulated sessions runs. It
+// works in the worker thread (thread.ts), on behalf of ../sessions.ts. Each action returns the outcomes of all
+// statements that it has affected, because a commit in one session may unblock others. The comment on `Scheduler`
+// explains how races for locks are avoided.
 import type { PgClient } from '../driver.ts';
 import { codeOf, SETS_CUSTOM_SETTING } from '../sql.ts';
 import {
@@ -22,9 +26,10 @@ export interface StatementJob extends Statement {
   readonly seed: number;
 }
 
-/** With 0, a timeout is off. */
+/** A session's statement, lock and idle-in-transaction timeouts. With 0, a timeout is off. */
 type Timeouts = Readonly<Record<'statementMs' | 'lockMs' | 'idleMs', number>>;
 
+/** What became of a session's statement: it has its answer, awaits its automatic commit, or waits for locks. */
 export type StatementOutcome = { readonly session: number } & (
   | {
       readonly answer: readonly Frame[];
@@ -45,14 +50,17 @@ interface Session {
   answer?: Promise<Frame[]> | undefined;
   blockers: readonly number[];
   timeouts: Timeouts;
-  /** Whether it has ever named a timeout. Only then are they read again after each statement. */
+  /** Whether the session's SQL has ever named a timeout. Only then are its timeouts read again after each statement. */
   setsTimeouts?: boolean;
   /** When its statement and its transaction began. */
   nowUs: number;
   beganUs: number;
   /** A backend never forgets the name of a setting like `app.user`, so it can't serve another session. */
   hasCustomSetting: boolean;
-  /** Set for a write outside a transaction. It gets one from us, so that others can run before it commits. */
+  /**
+   * Set for a write outside a transaction. We wrap such a write in a transaction, so that other statements can run
+   * before it commits. `result` holds its answer until then.
+   */
   loneWrite?: { result?: readonly Frame[] } | undefined;
   hasUncommittedWrites?: boolean;
 }
@@ -76,11 +84,11 @@ export class Scheduler {
   readonly #admin: PgClient;
   readonly #clock: DatabaseClock;
   readonly #connect: (settings: string) => Promise<Backend>;
-  /** By their settings. A new backend costs as much as a whole run. */
+  /** Unused backends, by their settings. They're reused because a new backend costs as much as a whole run. */
   readonly #idle = new Map<string, Backend[]>();
   readonly #defaultTimeouts = new Map<string, Timeouts>();
   readonly #sessions = new Map<number, Session>();
-  /** In the order of their statements. */
+  /** The sessions whose statements wait for a lock or have been withdrawn, in the order of those statements. */
   readonly #blocked = new Set<Session>();
   readonly #outcomes: StatementOutcome[] = [];
 
@@ -103,6 +111,7 @@ export class Scheduler {
     await this.#clock.reset(isPrecise);
   }
 
+  /** Runs a statement in the session with this index, and opens that session if it's the first. */
   async run(index: number, job: StatementJob): Promise<StatementOutcome[]> {
     const session = this.#sessions.get(index) ?? (await this.#open(index, job));
     session.job = job;
@@ -119,14 +128,14 @@ export class Scheduler {
     return this.#wakeOthers();
   }
 
-  /** Ends a statement that awaits its commit. */
+  /** Commits a write outside a transaction, whose outcome was `awaitsCommit`. */
   async commit(index: number, nowMs: number): Promise<StatementOutcome[]> {
     await this.#advanceClock(nowMs);
     await this.#commit(this.#sessions.get(index) as Session);
     return this.#wakeOthers();
   }
 
-  /** Ends a statement that waits, with this error. */
+  /** Cancels a statement that waits for a lock, and answers it with this error. */
   async cancel(index: number, error: Frame, nowMs: number): Promise<StatementOutcome[]> {
     await this.#advanceClock(nowMs);
     const session = this.#sessions.get(index) as Session;
@@ -146,7 +155,7 @@ export class Scheduler {
   }
 
   async closeAll(): Promise<void> {
-    // These go first, or they would get their locks and commit.
+    // Waiting statements are cancelled first, or they would get their locks and commit.
     for (const session of [...this.#blocked].toReversed())
       if (session.answer) await this.#interrupt(session);
     this.#blocked.clear();
@@ -177,6 +186,7 @@ export class Scheduler {
     return session;
   }
 
+  /** Ends a session: rolls back its transaction, and returns its backend to the pool if that can be reused. */
   async #release(session: Session): Promise<void> {
     const { index, backend, job } = session;
     this.#sessions.delete(index);
@@ -187,7 +197,10 @@ export class Scheduler {
     this.#hasMoved(session);
   }
 
-  /** Afterwards, the session's statement has its answer, waits in the server, or has been withdrawn. */
+  /**
+   * Sends a session's statement. Afterwards, the statement has its answer, waits in the server, or has been withdrawn.
+   * Within a transaction, a savepoint lets us withdraw it without failing the transaction.
+   */
   async #attempt(session: Session): Promise<void> {
     const { backend, job } = session;
     const mayWait =
@@ -212,7 +225,7 @@ export class Scheduler {
       await backend.send([{ type: 'C', body: `S${parse.body.split('\0')[0]}\0` }, query('')]);
   }
 
-  /** A commit may fail or wait, too: for a deferred constraint, or under SERIALIZABLE. */
+  /** Commits a lone write. A commit may fail or wait, too: for a deferred constraint, or under SERIALIZABLE. */
   async #commit(session: Session): Promise<void> {
     this.#sendFrames(session, [query('commit')]);
     const answer = await this.#settle(session);
@@ -276,6 +289,7 @@ export class Scheduler {
     return answer;
   }
 
+  /** Records the outcome of a statement that the server has answered. A lone write first has to await its commit. */
   async #finish(session: Session, answer: readonly Frame[]): Promise<void> {
     const { index, backend, loneWrite } = session;
     session.answer = undefined;
@@ -311,12 +325,13 @@ export class Scheduler {
     });
   }
 
-  /** Marks the statements that may get their locks now. */
+  /** Marks the statements that this session has blocked as worth another try, because they may get their locks now. */
   #hasMoved({ index }: Session): void {
     for (const session of this.#blocked)
       if (session.blockers.includes(index)) session.blockers = [];
   }
 
+  /** Lets blocked statements go on, one at a time, until none can. Returns all outcomes since the last call. */
   async #wakeOthers(): Promise<StatementOutcome[]> {
     for (;;) {
       const waiting = [...this.#blocked].filter(({ answer }) => answer);

@@ -1,3 +1,5 @@
+// Finds the PostgreSQL programs on this machine, and starts a throwaway server with them. The keeper (keeper.ts) does
+// that when `postgres()` gets no `url`.
 import { spawnSync } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';

@@ -1,3 +1,6 @@
+// Resets the database between runs. After the schema and the seed, each table is copied, and gets a trigger that
+// announces writes with a notice. So before a run, only the tables that the last run wrote to have to be emptied and
+// refilled. A change to the schema couldn't be undone that way, so an event trigger refuses it.
 import type { PgClient } from '../driver.ts';
 import { isUserSchemaSql } from './schema.ts';
 

@@ -20,7 +20,10 @@ const ROUNDED = `to_timestamp(round(extract(epoch from ${BEGAN})::numeric, digit
 const UUID = `kata.uuid('', '4')`;
 const STORED_NAME = `case when lower($1) = any ('{${TIMEOUTS}}') then 'kata.' || $1 else $1 end`;
 const STORED_VALUE = `real_current_setting(${STORED_NAME}, true)`;
-/** By signature: the type and the value. The server's own function gets the prefix `real_`. */
+/**
+ * The functions to replace, by signature, each with its return type and the SQL for its value. The server's own
+ * function stays available with the prefix `real_`.
+ */
 const FUNCTIONS = {
   'current_setting(text, bool)': [
     'text stable',
@@ -37,7 +40,7 @@ const FUNCTIONS = {
   'uuidv4()': ['uuid', UUID],
   'uuidv7()': ['uuid', `kata.uuid(kata.uuid_time(kata.tick()), '7')`],
 };
-/** SQL calls these without parentheses, or with a precision. */
+/** The keywords that read the clock. SQL calls these without parentheses, or with a precision. */
 const KEYWORDS = {
   current_timestamp: ['timestamptz stable', ROUNDED],
   localtimestamp: ['timestamp stable', `${ROUNDED}::timestamp`],
@@ -89,7 +92,10 @@ export function standIns(epochMs: number): string {
 }
 
 const IS_TICKING = `real_current_setting('kata.latest', true) <> ''`;
-/** pgcrypto and uuid-ossp have functions for UUIDs, which a dump calls with their schema. */
+/**
+ * An event trigger that also replaces the UUID functions of pgcrypto and uuid-ossp when a migration installs those,
+ * because a dump calls them with their schema.
+ */
 const REPLACE_IN_EXTENSIONS = `
   create function kata.extends() returns event_trigger language plpgsql as $$ declare name text; begin
     for name in select format('%s.%I', pronamespace::regnamespace, proname) from pg_proc
@@ -120,6 +126,7 @@ export function withStandIns(sql: string): string {
   );
 }
 
+/** Renames the timeouts in a connection's options to `kata.…`, so that the server only stores them. */
 export function withStoredTimeouts(settings: string): string {
   return settings.replaceAll(TIMEOUT, 'kata.$1');
 }

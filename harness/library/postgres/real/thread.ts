@@ -20,10 +20,10 @@ import { takeSnapshot } from './snapshot.ts';
 import { restartUuids, standIns, TIMEOUTS, withStandIns, withStoredTimeouts } from './stand-ins.ts';
 
 export interface ThreadData {
-  /** Which client library to load. It's passed to `connect`. */
+  /** The path of the project's `pg`. It's passed to `connect`. */
   readonly driver: string;
   readonly url: string;
-  /** Requests arrive here as `[action, arguments]`, and each gets one `Reply`. */
+  /** Requests arrive here as `[action, arguments]`, and each gets one `ThreadReply`. */
   readonly port: MessagePort;
   /** One number in shared memory, on which the other thread waits. It becomes 1 when the reply has been posted. */
   readonly hasReplied: Int32Array;
