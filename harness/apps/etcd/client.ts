@@ -1,3 +1,5 @@
+// A small gRPC client for etcd's API. `npm run etcd -- --compare` and the tests use it to send the same requests to our
+// etcd and to the real one.
 import { type ClientHttp2Session, type ClientHttp2Stream, connect } from 'node:http2';
 import { framed, Frames } from './frames.ts';
 import { type GrpcResponse, methods, type Name, pathOf, type GrpcRequest } from './messages.ts';
@@ -10,7 +12,9 @@ export interface Talk<N extends Name> {
   readonly answers: AsyncGenerator<GrpcResponse<N>, void>;
 }
 
-/** A client of etcd. It works with the real one, too. It connects once: after its server died, make a new one. */
+/**
+ * A client of one etcd server, ours or a real one. It connects only once, so after its server has died, make a new one.
+ */
 export class EtcdClient {
   readonly #session: ClientHttp2Session;
 
@@ -35,7 +39,7 @@ export class EtcdClient {
       const read = ({ 'grpc-status': code, 'grpc-message': words }: Record<string, unknown>) => {
         if (typeof words === 'string') outcome = { code: Number(code), words };
       };
-      // If it's refused at once, there are no other headers.
+      // The status is usually in the trailers, but a call that's refused at once has it in its only headers.
       stream.on('response', read).on('trailers', read);
       stream.on('data', (piece: Buffer) => frames.add(piece));
       stream.on('close', () => {
@@ -49,13 +53,14 @@ export class EtcdClient {
     });
   }
 
-  /** Hears of changes until somebody stops listening, or the server is gone. */
+  /** Opens a watch, and yields its responses until the caller stops iterating or the server is gone. */
   async *watch(question: GrpcRequest<'Watch'>): AsyncGenerator<GrpcResponse<'Watch'>, void> {
     const talk = this.talk('Watch');
     talk.say(question);
     yield* talk.answers;
   }
 
+  /** Opens a bidirectional streaming call. */
   talk<N extends 'Watch' | 'LeaseKeepAlive'>(name: N): Talk<N> {
     const stream = this.#open(pathOf(name));
     return {
@@ -95,7 +100,10 @@ function answerIn<N extends Name>(name: N, frames: Frames): GrpcResponse<N> | un
 function ignore(): void {}
 
 const HEADERS = { ':method': 'POST', 'content-type': 'application/grpc', te: 'trailers' };
-/** gRPC's code is "unavailable". A change may have been carried out all the same. */
+/** The error for a lost connection, with gRPC's code "unavailable". A change may have been carried out all the same. */
 const GONE = { code: 14, words: 'the connection is gone' };
-/** With Node's 10 MB, a client that sends ten large values at once would drop their answers. */
+/**
+ * The memory limit of an HTTP/2 session. With Node's 10 MB, a client that sends ten large values at once would drop
+ * their answers.
+ */
 const SESSION_MB = 256;

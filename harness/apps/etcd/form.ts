@@ -1,3 +1,5 @@
+// Checks that a request to our etcd is well-formed before it's proposed to the log, with the same rules, limits and
+// errors as the real etcd. Checks that need the store's contents are in store.ts.
 import type { KeyRange, Name, TxnOperation, Put, Range, Txn } from './messages.ts';
 import { GrpcError } from './grpc-error.ts';
 import { NO_LEASE } from './store.ts';
@@ -38,6 +40,7 @@ function checkPut(put: Put): void {
   if (ignoreLease && lease !== NO_LEASE) throw new GrpcError('lease and no lease');
 }
 
+/** `most` limits each list of operations. A nested transaction only gets what its parent has left of that limit. */
 function checkTxn({ compare = [], success = [], failure = [] }: Txn, most: number): void {
   const size = Math.max(compare.length, success.length, failure.length);
   if (size > most) throw new GrpcError('too many operations');
@@ -84,5 +87,6 @@ function changedBy(operations: readonly TxnOperation[] = []): Changed {
 const MAX_OPERATIONS = 128;
 /** etcd's default for `--max-request-bytes`, less the 17 or 18 that it puts around a request. */
 const MAX_BYTES = 1.5 * 1024 * 1024 - 17;
+/** The numbers of values in etcd's enums `SortOrder` and `SortTarget`. */
 const ORDERS = 3;
 const TARGETS = 5;

@@ -1,11 +1,12 @@
+// gRPC's framing of messages within an HTTP/2 stream, for both our server (grpc.ts) and our client (client.ts).
 import { GrpcError } from './grpc-error.ts';
 
-/** In gRPC, every message has five bytes in front: whether it's compressed, and its length. */
+/** Puts gRPC's five-byte prefix before a message: one byte for whether it's compressed, and four for its length. */
 export function framed(message: Buffer): Buffer {
-  const frame = Buffer.allocUnsafe(HEAD + message.length);
-  frame[0] = PLAIN;
+  const frame = Buffer.allocUnsafe(PREFIX_BYTES + message.length);
+  frame[0] = UNCOMPRESSED;
   frame.writeUInt32BE(message.length, 1);
-  frame.set(message, HEAD);
+  frame.set(message, PREFIX_BYTES);
   return frame;
 }
 
@@ -16,7 +17,7 @@ export class Frames {
   /** How many bytes no message has taken yet. */
   length = 0;
 
-  /** A message can have at most so many bytes. */
+  /** `most` is the size of the largest message that's accepted, in bytes. */
   constructor(most = Infinity) {
     this.#most = most;
   }
@@ -32,21 +33,21 @@ export class Frames {
    * @throws GrpcError
    */
   take(): Buffer | undefined {
-    if (this.length < HEAD) return undefined;
-    const head = this.#first(HEAD);
+    if (this.length < PREFIX_BYTES) return undefined;
+    const head = this.#first(PREFIX_BYTES);
     const size = head.readUInt32BE(1);
-    if (head[0] !== PLAIN) throw new GrpcError('not supported');
+    if (head[0] !== UNCOMPRESSED) throw new GrpcError('not supported');
     if (size > this.#most) {
       const words = `grpc: received message larger than max (${size} vs. ${this.#most})`;
       throw new GrpcError({ code: RESOURCE_EXHAUSTED, words });
     }
-    const end = HEAD + size;
+    const end = PREFIX_BYTES + size;
     if (this.length < end) return undefined;
     const bytes = this.#first(end);
     if (bytes.length === end) this.#pieces.shift();
     else this.#pieces[0] = bytes.subarray(end);
     this.length -= end;
-    return bytes.subarray(HEAD, end);
+    return bytes.subarray(PREFIX_BYTES, end);
   }
 
   clear(): void {
@@ -54,13 +55,13 @@ export class Frames {
     this.length = 0;
   }
 
-  /** The first piece, with at least so many bytes. */
+  /** Returns the first buffered piece. If that has fewer than `size` bytes, all pieces are joined first. */
   #first(size: number): Buffer {
     if ((this.#pieces[0] as Buffer).length < size) this.#pieces = [Buffer.concat(this.#pieces)];
     return this.#pieces[0] as Buffer;
   }
 }
 
-const HEAD = 5;
-const PLAIN = 0;
+const PREFIX_BYTES = 5;
+const UNCOMPRESSED = 0;
 const RESOURCE_EXHAUSTED = 8;

@@ -1,4 +1,7 @@
-/** Clients know an error by its gRPC code and by these words, so both are part of the protocol. */
+/**
+ * etcd's errors by our short names, each with its gRPC status code and its message. Clients recognize an error by both,
+ * so both are part of the protocol.
+ */
 const REASONS = {
   'no key': [3, 'key is not provided'],
   'unknown key': [3, 'key not found'],
@@ -25,7 +28,10 @@ export class GrpcError extends Error {
   override readonly name = 'GrpcError';
   readonly code: number;
 
-  /** gRPC itself refuses some calls before etcd sees them, in words of its own. */
+  /**
+   * Takes the name of one of etcd's errors, or a code and a message, as for calls that gRPC refuses before etcd sees
+   * them.
+   */
   constructor(reason: keyof typeof REASONS | { readonly code: number; readonly words: string }) {
     super(typeof reason === 'string' ? `etcdserver: ${REASONS[reason][1]}` : reason.words);
     this.code = typeof reason === 'string' ? REASONS[reason][0] : reason.code;

@@ -1,3 +1,6 @@
+// A minimal gRPC server on Node's HTTP/2, for our etcd. It finds each call's method by its path, decodes the requests,
+// passes them to a `GrpcHandler` from own-etcd.ts, and encodes the answers. It supports unary calls and bidirectional
+// streams, with backpressure in both directions.
 import {
   createServer,
   type Http2Server,
@@ -12,22 +15,26 @@ import { GrpcError } from './grpc-error.ts';
 /** One gRPC call. Most are unary, and a streaming one may go on for hours. */
 export interface GrpcCall {
   answer(answer: GrpcResponse<Name>): void;
-  /** The client doesn't read fast enough. More answers would pile up in memory. */
+  /** Whether the client reads too slowly, so that more answers would pile up in memory. */
   isFull(): boolean;
 }
 
+/** The application's side of one call. */
 export interface GrpcHandler {
-  /** If it throws or rejects, the call ends with that error. `bytes` is the size of the request. */
+  /** Handles a request of `bytes` bytes. If this throws or rejects, the call ends with that error. */
   asked(question: GrpcRequest<Name>, bytes: number): Promise<void> | void;
-  /** The client has read everything. */
+  /** Called when the client of a streaming call has read all answers so far. */
   drained?(): void;
-  /** The client has gone. */
+  /** Called when a streaming call has closed. */
   left?(): void;
 }
 
 type Open = (name: Name, call: GrpcCall) => GrpcHandler;
 
-/** Gets each call with the header `hasleader`, and may refuse it at any time. Returns what to do when the call is over. */
+/**
+ * Gets each call whose header `hasleader` says that it needs a leader, and may refuse it at any time. Returns a
+ * function to call when the call is over.
+ */
 type NeedsLeader = (refuse: (error: GrpcError) => void) => () => void;
 
 /** A gRPC server: length-prefixed messages over HTTP/2, with the status in the trailers. */
@@ -51,8 +58,8 @@ export function grpcServer(open: Open, needsLeader?: NeedsLeader): Http2Server {
 }
 
 /**
- * After some garbage, Node stops reading a connection and tells no listener. It doesn't even notice that the client
- * hangs up. Only a ping finds that out.
+ * Pings a connection regularly, and closes it if there's no answer. After some garbage, Node stops reading a connection
+ * and tells no listener. It doesn't even notice that the client hangs up, so only a ping finds that out.
  */
 function dropIfSilent(session: Http2Session): void {
   let unanswered = 0;
@@ -63,21 +70,24 @@ function dropIfSilent(session: Http2Session): void {
   session.on('close', () => clearInterval(timer));
 }
 
-/** Backpressure: reads requests only as fast as they are answered, and as the client reads the answers. */
+/**
+ * A call in progress. For backpressure, it reads requests only as fast as they're answered, and as the client reads the
+ * answers.
+ */
 class OpenCall implements GrpcCall {
   readonly #stream: ServerHttp2Stream;
   readonly #name: Name;
   readonly #listener: GrpcHandler;
   readonly #frames = new Frames(MAX_BYTES);
-  /** Whether it's a streaming call. */
-  readonly #isLong: boolean;
+  /** Whether this is a bidirectional stream, and not a unary call. */
+  readonly #isStreaming: boolean;
   #isAsked = false;
   #unanswered = 0;
 
   constructor(stream: ServerHttp2Stream, name: Name, open: Open) {
     this.#stream = stream;
     this.#name = name;
-    this.#isLong = name === 'Watch' || name === 'LeaseKeepAlive';
+    this.#isStreaming = name === 'Watch' || name === 'LeaseKeepAlive';
     this.#listener = open(name, this);
   }
 
@@ -85,23 +95,23 @@ class OpenCall implements GrpcCall {
     this.#stream.on('data', (piece: Buffer) => {
       if (!this.#wantsMore) return;
       this.#frames.add(piece);
-      this.#goOn();
+      this.#readRequests();
     });
-    this.#stream.on('end', () => this.#goOn());
-    if (!this.#isLong) return;
+    this.#stream.on('end', () => this.#readRequests());
+    if (!this.#isStreaming) return;
     this.#stream.on('close', () => this.#listener.left?.());
     // A paused stream wouldn't close until the rest is read.
     this.#stream.on('aborted', () => this.#stream.resume());
     this.#stream.on('drain', () => {
       this.#listener.drained?.();
-      this.#goOn();
+      this.#readRequests();
     });
   }
 
   answer(answer: GrpcResponse<Name>): void {
     if (!this.#stream.writable) return;
     const frame = framed(encode(methods[this.#name][1], answer));
-    if (this.#isLong) this.#stream.write(frame);
+    if (this.#isStreaming) this.#stream.write(frame);
     else end(this.#stream, undefined, frame);
   }
 
@@ -110,10 +120,10 @@ class OpenCall implements GrpcCall {
   }
 
   get #wantsMore(): boolean {
-    return this.#stream.writable && (this.#isLong || !this.#isAsked);
+    return this.#stream.writable && (this.#isStreaming || !this.#isAsked);
   }
 
-  #goOn(): void {
+  #readRequests(): void {
     try {
       while (this.#wantsMore) {
         if (this.isFull() || this.#unanswered >= MAX_UNANSWERED) return void this.#stream.pause();
@@ -134,16 +144,19 @@ class OpenCall implements GrpcCall {
     answered.then(
       () => {
         this.#unanswered--;
-        this.#goOn();
+        this.#readRequests();
       },
       (error: unknown) => this.#refuse(error),
     );
   }
 
-  /** No request is complete. A watch goes on even if the client has no more to say. */
+  /**
+   * Waits for more bytes when no request is complete, or ends the call if none can come. A watch goes on even if the
+   * client has no more to say.
+   */
   #wait(): void {
     if (!this.#stream.readableEnded) return void this.#stream.resume();
-    if (this.#frames.length > 0 || !this.#isLong) throw new GrpcError('malformed');
+    if (this.#frames.length > 0 || !this.#isStreaming) throw new GrpcError('malformed');
     if (this.#name !== 'Watch' && this.#unanswered === 0) end(this.#stream);
   }
 
@@ -156,13 +169,13 @@ class OpenCall implements GrpcCall {
 function end(stream: ServerHttp2Stream, error?: GrpcError, last?: Buffer): void {
   if (!stream.writable) return;
   const outcome = error && { 'grpc-status': error.code, 'grpc-message': error.message };
-  stream.on('wantTrailers', () => stream.sendTrailers(outcome ?? FINE));
+  stream.on('wantTrailers', () => stream.sendTrailers(outcome ?? STATUS_OK));
   stream.end(last);
-  // A client that is still sending has to get rid of it before it hears anything.
+  // Discards the rest of the request, because a client that's still sending reads nothing until it has finished.
   stream.resume();
 }
 
-/** In the words of gRPC. It also fits the calls that only the real etcd has. */
+/** The error for an unknown path, in the words of gRPC. It also fits the calls that only the real etcd has. */
 function unknown(path: string): GrpcError {
   const [, service = '', method = ''] = /^\/([\w.]{1,100})\/(\w{1,100})$/.exec(path) ?? [];
   const isKnown = [...NAMES.keys()].some((each) => each.startsWith(`/${service}/`));
@@ -176,15 +189,18 @@ function ignore(): void {}
 
 const NAMES = new Map((Object.keys(methods) as Name[]).map((name) => [pathOf(name), name]));
 const HEADERS = { 'content-type': 'application/grpc' };
-const FINE = { 'grpc-status': 0 };
+const STATUS_OK = { 'grpc-status': 0 };
 const UNIMPLEMENTED = 12;
-/** In a request. etcd doesn't even read a larger one. */
+/** The size limit of a request. etcd doesn't even read a larger one. */
 const MAX_BYTES = 2 * 1024 * 1024;
-/** For each call. One answer can go beyond it. */
+/** How many bytes of answers may wait for the client of one call. A single answer can go beyond that. */
 const MAX_UNREAD_BYTES = 256 * 1024;
-/** Keep-alives of one call. They share an entry of the log, so one at a time would be slow. */
+/** How many keep-alives of one call may be in progress. They share a log entry, so one at a time would be slow. */
 const MAX_UNANSWERED = 200;
-/** While a connection has more to send, it takes no new call. Node's 10 MB are only ten large values. */
+/**
+ * The memory limit of an HTTP/2 session. While a connection has more than that to send, it takes no new call, and
+ * Node's default of 10 MB is only ten large values.
+ */
 const SESSION_MB = 256;
 /** A client has 20 seconds to answer a ping, as with etcd's `--grpc-keepalive-timeout`. */
 const PING_MS = 10_000;

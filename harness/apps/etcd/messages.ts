@@ -1,3 +1,5 @@
+// The schema of etcd's gRPC API: the fields of each request and response, written with the field types of protobuf.ts.
+// Both the wire format and the TypeScript types follow from these tables.
 import {
   bytes,
   type ProtobufFields,
@@ -10,7 +12,7 @@ import {
   recursive,
 } from './protobuf.ts';
 
-// The numbers are those of etcd's rpc.proto and kv.proto, and the names are close to theirs.
+// The field numbers are those of etcd's rpc.proto and kv.proto, and the names are close to theirs.
 
 const header = message(1, {
   clusterId: id(1),
@@ -19,7 +21,7 @@ const header = message(1, {
   raftTerm: int(4),
 });
 
-/** In a deleted key's last version, the version is 0. */
+/** A key with its value at one revision. For the revision that has deleted the key, `version` is 0. */
 const keyValue = {
   key: bytes(1),
   createRevision: int(2),
@@ -30,7 +32,7 @@ const keyValue = {
 };
 export type KeyValue = Message<typeof keyValue>;
 
-/** Without an end, it's one key. With the end `\0`, it's every key from there on. */
+/** A range of keys. Without `rangeEnd`, it's one key. With the end `\0`, it's every key from `key` on. */
 const keys = { key: bytes(1), rangeEnd: bytes(2) };
 export type KeyRange = Message<typeof keys>;
 

@@ -1,3 +1,6 @@
+// One server of "our etcd", which `npm run etcd` runs on top of the attendee's replicated log. This class joins the
+// parts: grpc.ts receives calls, proposals.ts gets them into the log, store.ts applies them, and watches.ts streams the
+// changes. It also expires leases, and says when the log should be replaced by a snapshot.
 import { randomInt } from 'node:crypto';
 import type { Socket } from 'node:net';
 import type { Applied, DoorAnswer } from '../../engine/contracts/live.ts';
@@ -38,15 +41,15 @@ export class OwnEtcd {
   readonly #expiries = new Map<string, Expiry>();
   readonly #ticks: readonly NodeJS.Timeout[];
   #applied: Pick<Applied, 'index' | 'term'> = { index: 0, term: 0 };
-  /** The entries of this log so far, and in characters: its size, and that of the snapshot before it. */
+  /** Measures the current log: its entries, its size, and the size of the snapshot `before` it, both in characters. */
   #log = { entries: 0, size: 0, before: 0 };
   /** Where each server is, by its name. */
   members: readonly { readonly name: string; readonly address: string }[] = [];
 
-  /** `first` is more than any number from before this server's restart. */
+  /** `first` is where this server's proposal numbers begin. It has to exceed all those from before its restart. */
   constructor(name: string, first: number, propose: Propose) {
     this.#name = name;
-    this.#proposals = new Proposals(name, first, propose, (asked) => this.#do(asked));
+    this.#proposals = new Proposals(name, first, propose, (asked) => this.#execute(asked));
     this.#ticks = [
       setInterval(() => this.#proposals.tick(), TICK_MS),
       setInterval(() => this.members.length > 1 && this.#isolation.tick(TICK_MS), TICK_MS),
@@ -64,11 +67,12 @@ export class OwnEtcd {
     for (const { timer } of this.#expiries.values()) clearTimeout(timer);
   }
 
-  /** Another server has sent something. */
+  /** Call it whenever a message from another server arrives, which shows that this one isn't cut off. */
   heard(): void {
     this.#isolation.heard();
   }
 
+  /** Takes the log's reply to a proposal, which says who leads. */
   answered(answer: DoorAnswer): void {
     this.#proposals.answered(answer);
   }
@@ -83,7 +87,10 @@ export class OwnEtcd {
     if (this.#store.revision > before) for (const each of this.#watches) each.tell();
   }
 
-  /** Whether it's time for a snapshot. That's after the same entry on every server. A large one is worth a longer wait. */
+  /**
+   * Whether it's time for a snapshot. That's true after the same entry on every server. The larger the last snapshot
+   * was, the longer the log may grow, because the next one costs more.
+   */
   get isLogFull(): boolean {
     const { entries, size, before } = this.#log;
     return entries >= MAX_ENTRIES || size >= Math.max(LOG_SIZE, before / 4);
@@ -93,7 +100,7 @@ export class OwnEtcd {
     return { store: this.#store.save(), last: this.#proposals.save(), applied: this.#applied };
   }
 
-  /** Goes on after a snapshot, with an empty log. It may be its own, or one from further ahead. */
+  /** Continues from a snapshot, with an empty log. The snapshot may be this server's own, or one from further ahead. */
   resume({ store, last, applied }: EtcdSnapshot): void {
     const before = store.versions.reduce(
       (sum, { key, value }) => sum + key.length + value.length + VERSION_SIZE,
@@ -103,7 +110,7 @@ export class OwnEtcd {
     if (applied.index === this.#applied.index) return this.#proposals.proposeAgain();
     this.#applied = applied;
     this.#store.restore(store);
-    for (const [id, { ttl }] of this.#store.leases) this.#watchLease({ id, ttl });
+    for (const [id, { ttl }] of this.#store.leases) this.#scheduleExpiry({ id, ttl });
     for (const each of this.#watches) each.tell();
     this.#proposals.restore(last);
     this.#proposals.proposeAgain();
@@ -154,11 +161,11 @@ export class OwnEtcd {
     // The members never change, and `endpoint status --cluster` asks for them first.
     const isLocal = name === 'MemberList' || (question as GrpcRequest<'Range'>).serializable;
     if (!isLocal) await this.#proposals.ask();
-    return this.#do([name, question]) as GrpcResponse<N>;
+    return this.#execute([name, question]) as GrpcResponse<N>;
   }
 
   /** Carries out a request. Those that change something do the same on every server. */
-  #do([name, question]: Asked): object {
+  #execute([name, question]: Asked): object {
     const store = this.#store;
     if (this.#log.before > QUOTA) {
       if (name === 'Put' || (name === 'Txn' && JSON.stringify(question).includes('"put":')))
@@ -180,9 +187,9 @@ export class OwnEtcd {
         for (const each of this.#watches) each.tell();
         return store.compact(question);
       case 'LeaseGrant':
-        return this.#watchLease(store.grant(question));
+        return this.#scheduleExpiry(store.grant(question));
       case 'LeaseKeepAlive':
-        return this.#watchLease(store.keepAlive(question));
+        return this.#scheduleExpiry(store.keepAlive(question));
       case 'LeaseRevoke':
         return this.#revoke(question);
       case 'LeaseTimeToLive':
@@ -214,7 +221,7 @@ export class OwnEtcd {
     });
   }
 
-  /** It comes from memory. Only the answer to a proposal says who leads now, so it waits a little for one. */
+  /** Answers `Status` from memory. Only the answer to a proposal says who leads now, so it waits a little for one. */
   async #status(): Promise<GrpcResponse<'Status'>> {
     const isLed =
       !this.#isolation.isCutOff &&
@@ -240,8 +247,11 @@ export class OwnEtcd {
 
   // ── Leases ─────────────────────────────────────────────────────────────────────────────────────
 
-  /** Each server has its own clock, so none ends a lease alone. It asks for an entry that does. */
-  #watchLease<Given extends { readonly id: string; readonly ttl: number | undefined }>(
+  /**
+   * Restarts a lease's expiry timer, and returns its argument. Each server has its own clock, so none ends a lease
+   * alone. When the timer runs out, the server proposes a log entry that revokes the lease.
+   */
+  #scheduleExpiry<Given extends { readonly id: string; readonly ttl: number | undefined }>(
     given: Given,
   ): Given {
     const { id } = given;
@@ -252,8 +262,8 @@ export class OwnEtcd {
     const end = () => {
       this.#expiries.delete(id);
       const asked: Asked = ['LeaseRevoke', { id, renewals: lease.renewals }];
-      // If no majority answers, it can't end yet.
-      this.#proposals.ask(asked).catch(() => this.#watchLease(given));
+      // If no majority answers, the lease can't end yet.
+      this.#proposals.ask(asked).catch(() => this.#scheduleExpiry(given));
     };
     const timer = setTimeout(end, Math.min(ms, LONGEST_MS));
     this.#expiries.set(id, { timer, atMs: performance.now() + ms });
@@ -297,24 +307,27 @@ const CHANGES: ReadonlySet<Name> = new Set([
   'LeaseRevoke',
 ]);
 
-/** A name as a number. */
+/** Turns a name into a numeric id of etcd, by reading its bytes as one number. */
 function idOf(name: string): string {
   return String(BigInt(`0x${Buffer.from(name).toString('hex')}`));
 }
 
 const CLUSTER = idOf('kata');
-/** Clients ask for it to find out what they can rely on. */
+/** The version of etcd that we claim to be. Clients ask for it to find out what they can rely on. */
 const VERSION = '3.5.13';
-/** In characters. A server replays its whole log when it restarts. */
+/** A log of this many characters is due for a snapshot, because a server replays its whole log when it restarts. */
 const LOG_SIZE = 16_000_000;
-/** Simple code copies the whole log for each new entry. */
+/** A log with this many entries is due for a snapshot, because simple attempts copy the whole log for each entry. */
 const MAX_ENTRIES = 5_000;
-/** In characters. etcd's is 2 GB, but this store is in memory, and a snapshot of it holds everybody up. */
+/**
+ * The store's size limit in characters, above which puts are refused. etcd's is 2 GB, but this store is in memory, and
+ * a snapshot of it holds everybody up.
+ */
 const QUOTA = 100_000_000;
-/** Of a version without its key and value. */
+/** The estimated size of a stored version in characters, without its key and value. */
 const VERSION_SIZE = 100;
 const TICK_MS = 25;
-/** Enough for an election, and less than the five seconds that etcdctl waits. */
+/** How long `Status` waits for a leader: enough for an election, and less than the five seconds that etcdctl waits. */
 const STATUS_MS = 2_000;
 const PROGRESS_MS = 5_000;
 /** The longest time that a timer can have. */

@@ -1,7 +1,11 @@
+// Gets the requests of our etcd's clients into the replicated log exactly once, although a proposal may be lost or
+// repeated. An entry is the text `<server> <number> [<changes as JSON>]`, and each server has one entry in flight at a
+// time. All servers remember the last number that they've applied from each server, and skip an entry whose number
+// isn't higher. The server that proposed an entry answers its clients when it applies that entry.
 import type { Applied, DoorAnswer } from '../../engine/contracts/live.ts';
 import { GrpcError } from './grpc-error.ts';
 
-/** Proposes a log entry, at this server or at another. It may get lost, or get in twice. */
+/** Proposes a log entry at this server, or at `leader`. The entry may get lost, or get into the log twice. */
 export type Propose = (number: number, command: string, leader?: string) => void;
 
 /** What became of a change, as plain data. */
@@ -10,13 +14,13 @@ type Outcome = { readonly answer?: unknown; readonly refusal?: { code: number; w
 /** A server's last entry that was applied. */
 interface Last {
   readonly number: number;
-  /** Of its changes. That server may only learn of them from a snapshot. */
+  /** The outcomes of the entry's changes. They're kept because the proposer may only learn of them from a snapshot. */
   readonly outcomes: readonly Outcome[];
 }
 
 /** A client's pending request. */
 interface Request<Change> {
-  /** Undefined if it only reads. */
+  /** Undefined if the request only reads. */
   readonly change: Change | undefined;
   readonly sinceMs: number;
   readonly resolve: (answer: unknown) => void;
@@ -36,14 +40,17 @@ export class Proposals<Change> {
   #entry: { readonly command: string; readonly requests: readonly Request<Change>[] } | undefined;
   #number: number;
   /** When to propose the entry again, and how long to wait after that. */
-  #again = { atMs: 0, waitMs: 0 };
-  /** Where the entry was passed on to. Null if this server knew no leader, undefined if it has taken it. */
+  #retry = { atMs: 0, waitMs: 0 };
+  /** The leader to which the entry was passed on. Null if this server knew none, and undefined if it took the entry. */
   #passedTo: string | null | undefined;
-  /** While it asks this server who leads: the one that has the entry already. */
+  /** The leader that has the entry already, while we ask this server again whether it knows of another. */
   #suspect: string | null | undefined;
   leader: string | null = null;
 
-  /** `first` is more than any number from before this server's restart. */
+  /**
+   * `first` is where the entry numbers begin, and has to exceed all those from before this server's restart. `carryOut`
+   * applies one change to the state machine, and returns its answer.
+   */
   constructor(
     name: string,
     first: number,
@@ -65,15 +72,16 @@ export class Proposals<Change> {
   ask(change?: Change): Promise<unknown> {
     return new Promise((resolve, reject) => {
       this.#gathered.push({ change, sinceMs: performance.now(), resolve, reject });
-      this.#next();
+      this.#proposeNextBatch();
     });
   }
 
-  #next(): void {
+  /** Batches the gathered requests into an entry and proposes it, unless an entry is still in flight. */
+  #proposeNextBatch(): void {
     if (this.#entry !== undefined || this.#gathered.length === 0) return;
     const changes: string[] = [];
     let [count, size] = [0, 0];
-    for (; count < Math.min(this.#gathered.length, MAX_TOGETHER) && size < FULL; count++) {
+    for (; count < Math.min(this.#gathered.length, MAX_BATCH) && size < FULL_SIZE; count++) {
       const { change } = this.#gathered[count] as Request<Change>;
       if (change === undefined) continue;
       const text = JSON.stringify(change, packBytes);
@@ -85,11 +93,13 @@ export class Proposals<Change> {
     this.proposeAgain();
   }
 
-  /** For a new entry, and for a new log, which has forgotten it. */
+  /**
+   * Proposes the entry in flight and schedules its retry. Also call it after a compaction, whose log has forgotten it.
+   */
   proposeAgain(waitMs = FIRST_WAIT_MS): void {
     if (this.#entry === undefined) return;
     const { command } = this.#entry;
-    this.#again = { atMs: performance.now() + waitMs + command.length / CHARACTERS_PER_MS, waitMs };
+    this.#retry = { atMs: performance.now() + waitMs + command.length / CHARACTERS_PER_MS, waitMs };
     this.#passedTo = this.#suspect = undefined;
     this.#propose(this.#number, command);
   }
@@ -104,16 +114,19 @@ export class Proposals<Change> {
     // Nobody wants these any more. Those in the entry may still be carried out.
     this.#gathered = this.#gathered.filter((request) => !isLate(request));
     if (this.#entry === undefined) return;
-    const { atMs, waitMs } = this.#again;
+    const { atMs, waitMs } = this.#retry;
     if (now >= atMs) return this.proposeAgain(Math.min(2 * waitMs, LONGEST_WAIT_MS));
-    // That leader may be dead. This server is the first to know of another one.
+    // The leader that got the entry may be dead. This server is the first to know of another, so ask it again.
     const { command } = this.#entry;
-    if (this.#passedTo === undefined || command.length > FULL) return;
+    if (this.#passedTo === undefined || command.length > FULL_SIZE) return;
     [this.#suspect, this.#passedTo] = [this.#passedTo, undefined];
     this.#propose(this.#number, command);
   }
 
-  /** A server says what became of an entry. Only the log can tell that it's done. */
+  /**
+   * Handles a server's reply to a proposal, and follows a redirect to the leader. Only the log can tell that an entry
+   * is done.
+   */
   answered({ id, outcome, leaderId = null }: DoorAnswer): void {
     this.leader = leaderId;
     if (this.#entry === undefined || id !== this.#number || outcome !== 'not leader') return;
@@ -122,6 +135,7 @@ export class Proposals<Change> {
     if (isNews) this.#propose(id, this.#entry.command, leaderId);
   }
 
+  /** Each server's last applied entry, for a snapshot. Outcomes that are too large are left out. */
   save(): readonly (readonly [server: string, last: Last])[] {
     return [...this.#last].map(([server, last]) => {
       const fits = roomAfter(last.outcomes, MAX_SAVED) >= 0;
@@ -129,7 +143,7 @@ export class Proposals<Change> {
     });
   }
 
-  /** Skips the entries up to a snapshot. Its own may be among them. */
+  /** Takes over the last applied entries from a snapshot. This server's entry in flight may be among them. */
   restore(saved: ReturnType<Proposals<Change>['save']>): void {
     for (const [name, last] of saved) this.#last.set(name, last);
     this.#finish();
@@ -139,7 +153,7 @@ export class Proposals<Change> {
   apply({ command }: Applied): void {
     const [, name = '', digits, changes = ''] = /^(\S+) (\d+) (.*)$/.exec(command) ?? [];
     const number = Number(digits);
-    // Somebody else's command has no number.
+    // Skips a duplicate, and a command in another format, which has no number.
     if (!(number > (this.#last.get(name)?.number ?? 0))) return;
     const parsed = JSON.parse(changes, unpackBytes) as Change[];
     const outcomes = parsed.map((change) => this.#outcomeOf(change));
@@ -157,7 +171,7 @@ export class Proposals<Change> {
     }
   }
 
-  /** Answers the requests of its own entry, if that has been applied. */
+  /** Answers the requests in this server's entry if that has been applied, and proposes the next entry. */
   #finish(): void {
     const last = this.#last.get(this.#name);
     if (this.#entry === undefined || last?.number !== this.#number) return;
@@ -168,7 +182,7 @@ export class Proposals<Change> {
       else reject(new GrpcError(outcome?.refusal ?? 'timed out'));
     }
     this.#entry = undefined;
-    this.#next();
+    this.#proposeNextBatch();
   }
 }
 
@@ -186,10 +200,10 @@ function unpackBytes(_: string, value: unknown): unknown {
   return Buffer.from(value.slice(PACKED.length), 'base64').toString('latin1');
 }
 
-/** A control character, so no string that stays as it is begins with it. */
+/** Marks a string as base64. It's a control character, so no string that stays as it is begins with it. */
 const PACKED = '\b';
 
-/** About how many characters are left after plain data. It stops counting below 0. */
+/** Subtracts the rough size of plain data from `room`, in characters. It stops counting once the result is negative. */
 function roomAfter(value: unknown, room: number): number {
   if (typeof value !== 'object' || value === null) return room - String(value).length - 1;
   let left = room;
@@ -197,16 +211,18 @@ function roomAfter(value: unknown, room: number): number {
   return left;
 }
 
-/** In characters, of the answers to one entry. A transaction can read the whole store a hundred times. */
+/**
+ * How many characters of one entry's answers a snapshot keeps. A transaction can read the whole store a hundred times.
+ */
 const MAX_SAVED = 4_000_000;
-/** Until an entry is proposed again. It usually takes less. */
+/** The wait until an entry is first proposed again. An entry usually takes less. The wait doubles with each retry. */
 const FIRST_WAIT_MS = 200;
 const LONGEST_WAIT_MS = 1_000;
-/** etcd gives up after about as long. */
+/** How long a request may take before it fails. etcd gives up after about as long. */
 const TIMEOUT_MS = 7_000;
-/** Requests in an entry. */
-const MAX_TOGETHER = 200;
-/** In characters. An entry that has so many takes no further request. */
-const FULL = 100_000;
-/** A large entry takes longer, also on a slow disk. */
+/** The most requests in one entry. */
+const MAX_BATCH = 200;
+/** An entry that has this many characters takes no further request. */
+const FULL_SIZE = 100_000;
+/** A retry waits 1 ms more for this many characters, because a large entry takes longer, also on a slow disk. */
 const CHARACTERS_PER_MS = 5_000;

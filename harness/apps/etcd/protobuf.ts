@@ -1,3 +1,6 @@
+// Encodes and decodes Protocol Buffers for our etcd, without a package or generated code. On the wire, a message is a
+// sequence of fields. Each begins with a tag (its number and its wire type), followed by either a varint or a length
+// and that many bytes. messages.ts declares etcd's messages with the field types from this file.
 import { GrpcError } from './grpc-error.ts';
 
 /**
@@ -21,13 +24,13 @@ export interface Field<Value> {
   /** Whether it's a number on the wire. Everything else is bytes with their length in front. */
   readonly isNumber: boolean;
   readonly isList: boolean;
-  /** Its default. */
+  /** The field's default value, which is never sent. */
   readonly nothing: unknown;
   readonly write: (writer: Writer, value: never) => void;
   readonly read: (reader: Reader) => Value;
 }
 
-/** A number up to 2^53, or one of an enum. */
+/** A field for a number up to 2^53, or for an enum. Like the other field types, it takes the field's number. */
 export const int = (number: number): Field<number> => ({
   number,
   isNumber: true,
@@ -44,7 +47,7 @@ export const flag = (number: number): Field<boolean> => ({
   read: (reader) => reader.varint() !== 0,
 });
 
-/** A number that needs all 64 bits, as decimal digits. */
+/** A field for a number that needs all 64 bits, which is represented as a string of decimal digits. */
 export const id = (number: number): Field<string> => ({
   ...int(number),
   nothing: '0',
@@ -53,7 +56,9 @@ export const id = (number: number): Field<string> => ({
   read: (reader) => String(reader.varint()),
 });
 
-/** Each character is one byte. So texts of bytes can be compared, and they are plain data. */
+/**
+ * A field of bytes, represented as a string with one character for each byte, which can be compared and is plain data.
+ */
 export const bytes = (number: number): Field<string> => ({
   number,
   isNumber: false,
@@ -154,7 +159,9 @@ function tableOf(fields: ProtobufFields): Table {
   return table;
 }
 
-/** Writes from the end to the start. So a length is known when it's needed: in front of its bytes. */
+/**
+ * Fills a buffer from the end to the start, so that a field's length is known when it has to go in front of its bytes.
+ */
 class Writer {
   #bytes = Buffer.allocUnsafe(128);
   length = 0;
@@ -190,7 +197,7 @@ class Writer {
     this.#bytes.set(parts, at);
   }
 
-  /** Makes room for so many bytes, and says where. It may replace the buffer. */
+  /** Reserves `size` bytes before those written so far, and returns their offset. It may replace the buffer. */
   #room(size: number): number {
     if (this.length + size > this.#bytes.length) {
       const larger = Buffer.allocUnsafe(2 * this.#bytes.length + size);
@@ -205,7 +212,7 @@ class Writer {
 class Reader {
   readonly #bytes: Buffer;
   #at = 0;
-  /** Of the field that it's in. */
+  /** The offset at which the current field ends, or the whole message. */
   #end: number;
   #depth = 0;
 
@@ -269,11 +276,11 @@ class Reader {
   }
 }
 
-/** What follows a tag on the wire. */
+/** The wire types, which say what follows a tag: a varint, a length with its bytes, or a fixed number of bytes. */
 const NUMBER = 0;
 const SIZED = 2;
 const FIXED_BYTES: Readonly<Record<number, number>> = { 1: 8, 5: 4 };
 /** A number with so many digits is exact. */
 const SAFE_DIGITS = 15;
-/** Messages in messages. It's more than etcd allows for transactions, and less than the stack holds. */
+/** How deeply messages may be nested. It's more than etcd allows for transactions, and less than the stack holds. */
 const DEEPEST = 300;

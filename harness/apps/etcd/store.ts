@@ -1,3 +1,6 @@
+// The key-value store of our etcd, with etcd's semantics for ranges, transactions, compaction and leases. A counter,
+// the revision, grows with each change. A change never overwrites a key, but adds a version with that revision, so a
+// read or a watch can begin in the past, until a compaction drops the old versions.
 import type {
   GrpcResponse,
   Compare,
@@ -13,7 +16,7 @@ import type {
 } from './messages.ts';
 import { GrpcError } from './grpc-error.ts';
 
-/** A key at one revision. If it was deleted then, its version is 0. */
+/** A key at one revision. If the key was deleted then, its `version` is 0 (a tombstone). */
 export type Version = { readonly [Name in keyof KeyValue]-?: NonNullable<KeyValue[Name]> };
 
 interface Lease {
@@ -43,11 +46,11 @@ export interface SavedStore {
  */
 export class MvccStore {
   revision = 1;
-  /** Older revisions are gone. */
+  /** The revision of the last compaction, or -1. Older revisions are gone. */
   compacted = -1;
   /** All versions of each key, the newest last. */
   readonly #versions = new Map<string, Version[]>();
-  /** The same keys in order. */
+  /** The keys of `#versions`, sorted, for range queries. */
   #keys: string[] = [];
   /** All versions of all keys, in the order in which they were made. */
   #changes: Version[] = [];
@@ -55,14 +58,14 @@ export class MvccStore {
   /** The keys of each lease that has had any. */
   readonly #attached = new Map<string, Set<string>>();
 
-  /** Later changes don't touch what it returns. */
+  /** Returns a snapshot, which later changes don't affect. */
   save(): SavedStore {
     const { revision, compacted } = this;
     const old = [...this.#versions.values()].flat().filter((each) => each.modRevision < compacted);
     return { revision, compacted, versions: [...old, ...this.#changes], leases: [...this.leases] };
   }
 
-  /** Becomes the store that was saved. Watchers go on where they were. */
+  /** Replaces the contents with a snapshot. Watchers go on where they were. */
   restore({ revision, compacted, versions, leases }: SavedStore): void {
     this.#versions.clear();
     this.#keys = [];
@@ -122,7 +125,7 @@ export class MvccStore {
     this.#keys = this.#keys.filter((key) => this.#versions.has(key));
   }
 
-  /** Everything that happened from a revision on: to some keys, or to all. */
+  /** Yields the versions that were made from a revision on, in order: of some keys, or of all. */
   *changesFrom(revision: number, keys?: KeyRange): Generator<Version, void> {
     const isOne = keys !== undefined && !keys.rangeEnd;
     const changes = isOne ? (this.#versions.get(keys.key ?? '') ?? []) : this.#changes;
@@ -137,7 +140,10 @@ export class MvccStore {
     return modRevision > this.compacted ? this.#at(key, modRevision - 1) : undefined;
   }
 
-  /** All comparisons come first, so those of an inner transaction don't see what the outer one changes. */
+  /**
+   * Evaluates a transaction's comparisons, and picks the operations to run. All comparisons come before any operation,
+   * so those of an inner transaction don't see what the outer one changes.
+   */
   #choose({ compare = [], success = [], failure = [] }: Txn): Branch {
     const succeeded = compare.every((each) => this.#isTrue(each));
     const steps = (succeeded ? success : failure).map((each) =>
@@ -238,6 +244,7 @@ export class MvccStore {
     return keys.map((each) => this.#at(each, revision)).filter((each) => each !== undefined);
   }
 
+  /** A key's version at a revision. It's undefined if the key didn't exist then. */
   #at(key: string, revision = this.revision): Version | undefined {
     const versions = this.#versions.get(key) ?? [];
     const version = versions[placeOfRevision(versions, revision + 1) - 1];
@@ -249,7 +256,10 @@ export class MvccStore {
     return countWhile(this.#keys, (each) => each < key);
   }
 
-  /** Without such a key, all its numbers are 0, and its value is like no other. */
+  /**
+   * Evaluates one comparison of a transaction. For a missing key, all numbers are 0, and any comparison of its value
+   * fails.
+   */
   #isTrue(compare: Compare): boolean {
     const { target = 0, result = 0, key = '', rangeEnd = '' } = compare;
     const field = COMPARED[target] ?? 'version';
@@ -272,7 +282,10 @@ export class MvccStore {
     return { header: { revision: this.revision }, id, ttl: this.leases.get(id)?.ttl };
   }
 
-  /** Ends a lease, and deletes its keys. If it ran out: unless somebody has kept it alive since then. */
+  /**
+   * Ends a lease, and deletes its keys. An expiry passes the count of `renewals` that it saw, and has no effect if
+   * somebody has kept the lease alive since then.
+   */
   revoke({ id = NO_LEASE, renewals }: { readonly id?: string; readonly renewals?: number }) {
     const lease = this.leases.get(id);
     if (lease === undefined) throw new GrpcError('unknown lease');
@@ -299,12 +312,12 @@ function operationsIn({ steps }: Branch): readonly TxnOperation[] {
   return steps.flatMap((step) => ('steps' in step ? operationsIn(step) : step));
 }
 
-/** Where the first version is that's not older than a revision. */
+/** The index of the first version that isn't older than a revision. */
 function placeOfRevision(versions: readonly Version[], revision: number): number {
   return countWhile(versions, ({ modRevision }) => modRevision < revision);
 }
 
-/** A binary search. All items that are early come before all others. */
+/** Counts the leading items for which `isEarly` holds, by binary search. They have to come before all others. */
 function countWhile<Item>(items: readonly Item[], isEarly: (item: Item) => boolean): number {
   let [from, to] = [0, items.length];
   while (from < to) {
@@ -315,6 +328,7 @@ function countWhile<Item>(items: readonly Item[], isEarly: (item: Item) => boole
   return from;
 }
 
+/** Whether a key lies in a range. */
 export function isIn({ key = '', rangeEnd = '' }: KeyRange, each: string): boolean {
   if (rangeEnd === '') return each === key;
   return each >= key && (rangeEnd === '\0' || each < rangeEnd);
@@ -336,13 +350,13 @@ const DELETED = {
 const DESCENDING = 2;
 const SORTED_BY = ['key', 'version', 'createRevision', 'modRevision', 'value'] as const;
 const COMPARED = ['version', 'createRevision', 'modRevision', 'value', 'lease'] as const;
-/** Equal, greater, less, not equal. */
+/** The tests for etcd's enum `CompareResult`: equal, greater, less, not equal. */
 const IS_TRUE: readonly ((order: number) => boolean)[] = [
   (order) => order === 0,
   (order) => order > 0,
   (order) => order < 0,
   (order) => order !== 0,
 ];
-/** In seconds. */
+/** The bounds of a lease's time to live, in seconds. */
 const SHORTEST_TTL = 2;
 const LONGEST_TTL = 9_000_000_000;

@@ -1,3 +1,6 @@
+// etcd's Watch API. A client opens one stream, and creates watchers on it, each for a key or a range. Events aren't
+// queued: each watcher only remembers the next revision that it needs, and reads from the store's history whenever the
+// client can take more.
 import type { GrpcCall } from './grpc.ts';
 import type { GrpcResponse, KeyRange, GrpcRequest } from './messages.ts';
 import { isIn, type MvccStore } from './store.ts';
@@ -11,7 +14,7 @@ interface Watcher {
   readonly wantsPrevious: boolean;
   readonly wantsProgress: boolean;
   readonly ignored: readonly number[];
-  /** It needs nothing from before this revision. */
+  /** The first revision whose events the watcher may still need. */
   next: number;
 }
 
@@ -23,13 +26,13 @@ export class Watches {
   readonly #store: MvccStore;
   readonly #call: GrpcCall;
   readonly #watchers = new Map<number, Watcher>();
-  /** The same watchers by their key, so that a change doesn't have to ask them all. */
+  /** The watchers by their key, or under `RANGES`, so that a change doesn't have to be compared with them all. */
   readonly #byKey = new Map<string, Set<Watcher>>();
-  /** Those for which the store has news. They take turns. */
+  /** The watchers for which the store has unsent events. They take turns, one batch each. */
   readonly #behind = new Set<Watcher>();
   /** The first revision that `#behind` doesn't account for. */
   #unseen: number;
-  #named = 0;
+  #nextWatchId = 0;
   #isProgressAsked = false;
 
   constructor(store: MvccStore, call: GrpcCall) {
@@ -50,7 +53,7 @@ export class Watches {
     if (rangeEnd !== '' && rangeEnd !== '\0' && rangeEnd <= key) return this.#refuse(NO_KEYS);
     if (wanted.watchId && this.#watchers.has(wanted.watchId)) return this.#refuse(TAKEN);
     const watcher = {
-      watchId: wanted.watchId || this.#newName(),
+      watchId: wanted.watchId || this.#newWatchId(),
       keys: { key, rangeEnd },
       wantsPrevious: wanted.prevKv ?? false,
       wantsProgress: wanted.progressNotify ?? false,
@@ -64,9 +67,9 @@ export class Watches {
     this.#call.answer({ watchId: watcher.watchId, created: true });
   }
 
-  #newName(): number {
-    while (this.#watchers.has(this.#named)) this.#named++;
-    return this.#named++;
+  #newWatchId(): number {
+    while (this.#watchers.has(this.#nextWatchId)) this.#nextWatchId++;
+    return this.#nextWatchId++;
   }
 
   #refuse(cancelReason: string): void {
@@ -87,17 +90,18 @@ export class Watches {
   /** Sends each watcher its events, as far as the client reads. Call it after changes, and before a compaction. */
   tell(): void {
     this.#findNews();
-    // One that is added again gets another turn in this loop.
+    // A watcher that's added again gets another turn in this loop.
     for (const watcher of this.#behind) {
       if (this.#call.isFull()) return;
       this.#behind.delete(watcher);
-      this.#tellSome(watcher);
+      this.#sendBatch(watcher);
     }
-    // It says that nothing is missing up to now, so it has to wait for the last event.
+    // A progress response says that nothing is missing up to now, so it has to wait for the last event.
     if (this.#isProgressAsked) this.#call.answer({ watchId: NO_WATCHER });
     this.#isProgressAsked = false;
   }
 
+  /** Marks the watchers that the changes since the last call concern as behind. */
   #findNews(): void {
     const { revision, compacted } = this.#store;
     if (this.#unseen > revision) return;
@@ -119,12 +123,15 @@ export class Watches {
     if (watcher.next <= this.#store.revision) this.#behind.add(watcher);
   }
 
-  /** One answer. It has whole revisions, because a client that reconnects goes on with the next one. */
-  #tellSome(watcher: Watcher): void {
+  /**
+   * Sends a watcher one batch of events. A batch has whole revisions, because a client that reconnects goes on with the
+   * next revision.
+   */
+  #sendBatch(watcher: Watcher): void {
     const { watchId, keys, ignored, wantsPrevious, next } = watcher;
     const { compacted } = this.#store;
     if (next < compacted) {
-      // As in etcd, it hears no more, and keeps its number until the client cancels it.
+      // As in etcd, the watcher gets no more events, and keeps its id until the client cancels it.
       watcher.next = Infinity;
       const header = { revision: 0 };
       return this.#call.answer({ header, watchId, canceled: true, compactRevision: compacted });
@@ -152,7 +159,7 @@ export class Watches {
   tellProgress(): void {
     this.tell();
     for (const { watchId, wantsProgress, next } of this.#watchers.values()) {
-      // Unless it's full, no watcher is behind now.
+      // Unless the stream is full, no watcher is behind now.
       if (this.#call.isFull()) return;
       if (wantsProgress && next <= this.#unseen) this.#call.answer({ watchId });
     }
@@ -163,9 +170,9 @@ function placeOf({ keys }: Watcher): string {
   return keys.rangeEnd === '' ? keys.key : RANGES;
 }
 
-/** No key is empty, so that's where the watchers of ranges are. */
+/** The place in `#byKey` for the watchers of ranges. No real key is empty. */
 const RANGES = '';
-/** An answer with this number is for the whole client. */
+/** An answer with this watch id is for the whole stream. */
 const NO_WATCHER = -1;
 const PUT = 0;
 const DELETE = 1;

@@ -1,3 +1,5 @@
+// Bundles an exercise's `lab.ts` into one script for load-lab.ts. Imports that aren't bundled, such as Node's own
+// modules, become calls of `$require`, which the loader supplies.
 import { isBuiltin } from 'node:module';
 import { dirname, resolve } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
@@ -7,7 +9,7 @@ import { testImports } from '../../workspace/exercises/test-imports.ts';
 export interface CompiledLab {
   /** The body of an async function of `$require` and `$exports`, with its source map. */
   readonly code: string;
-  /** Its name in stacks. */
+  /** The file name that the bundle has in stack traces. */
   readonly path: string;
 }
 

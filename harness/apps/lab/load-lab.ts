@@ -16,8 +16,9 @@ export interface LabFiles {
 }
 
 /**
- * Runs a `lab.ts` with the file under test. Some labs ask how exactly this machine knows the time. They put the answer
- * into the names of their jobs, so the threads that measure them needn't ask again.
+ * Evaluates an exercise's compiled `lab.ts` with the file under test, and returns the lab that it defines. Some labs
+ * call `clock` to ask how exactly this machine knows the time. They put the answer into the names of their jobs, so the
+ * threads that measure them needn't ask again.
  */
 export async function loadLab(
   { lab, attempt, erased }: LabFiles,
@@ -33,7 +34,10 @@ export async function loadLab(
   return definition.lab(exports, clock);
 }
 
-/** Node applies a source map to what `eval` runs, but not to a script. An error in a `lab.ts` needs it for its line. */
+/**
+ * Evaluates with `eval`, because Node applies a source map to that, but not to a script. An error in a `lab.ts` needs
+ * the map for its line.
+ */
 const evaluate: Evaluate = (script, path) =>
   // oxlint-disable-next-line no-eval -- see above
   (0, eval)(`${script}\n//# sourceURL=${pathToFileURL(path)}`);

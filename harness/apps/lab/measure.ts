@@ -1,3 +1,5 @@
+// Takes the measurements of `npm run lab`. The runs are split into chunks of a few seeds, and a pool of worker threads
+// (measuring-thread.ts) works through them.
 import { once } from 'node:events';
 import { availableParallelism } from 'node:os';
 import { Worker } from 'node:worker_threads';
@@ -8,8 +10,8 @@ import { erasedFile } from '../../workspace/exercises/load-attempt.ts';
 import { programFile } from '../../workspace/build/programs.js';
 
 /**
- * Runs each job of a lab with the seeds from 1 on, on all cores. Which thread does which makes no difference
- * to what comes out.
+ * Runs each job of a lab `runs` times, with the seeds from 1 on, on all cores. A sample depends only on its job and its
+ * seed, so it doesn't matter which thread takes it. A job in which the attempt fails has no samples.
  */
 export async function measure(
   files: LabFiles,
@@ -23,7 +25,7 @@ export async function measure(
     }),
   );
   const measured: Measured[] = [];
-  const hopeless = new Set<string>();
+  const failedJobs = new Set<string>();
   const waiting = chunks.entries();
   const entry = await programFile('labThread');
   let done = 0;
@@ -34,12 +36,12 @@ export async function measure(
     });
     try {
       for (const [i, chunk] of waiting) {
-        // A step that's still to do is still to do with every other seed.
-        if (!hopeless.has(chunk.job)) {
+        // A job that has failed is skipped: a step that's still to do is still to do with every other seed.
+        if (!failedJobs.has(chunk.job)) {
           thread.postMessage(chunk);
           const [own] = (await once(thread, 'message')) as [Measured];
           measured[i] = own;
-          if (own.trouble !== undefined) hopeless.add(chunk.job);
+          if (own.trouble !== undefined) failedJobs.add(chunk.job);
         }
         progress((done += chunk.count), jobs.length * runs);
       }

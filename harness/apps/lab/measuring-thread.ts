@@ -1,3 +1,5 @@
+// The program of a worker thread that measure.ts starts. It loads the lab, measures one chunk of runs after the other,
+// and answers with the samples of each.
 import { parentPort, workerData } from 'node:worker_threads';
 import type { Lab, Sample, AttemptError } from '../../engine/contracts/lab.ts';
 import { troubleOf } from '../../workspace/runner/trouble.ts';
@@ -11,13 +13,12 @@ export interface Chunk {
   readonly count: number;
 }
 
-/** The samples up to the first trouble, if there is any. */
+/** A chunk's samples, up to the first error of the attempt, if there is one. */
 export interface Measured {
   readonly samples: readonly Sample[];
   readonly trouble?: AttemptError | undefined;
 }
 
-// The program of a thread. It measures one chunk after the other, and answers with the samples of each.
 const lab = await loadLab(workerData as LabFiles);
 parentPort?.on('message', (chunk: Chunk) => parentPort?.postMessage(measure(lab, chunk)));
 

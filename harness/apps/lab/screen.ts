@@ -1,3 +1,4 @@
+// Draws a lab's report as text, for `npm run lab`. svg.ts draws the same sections as a picture.
 import { wrap } from '../../engine/text/wrap.ts';
 import type { Bars, Report, Section, Strips, Table } from '../../engine/contracts/lab.ts';
 
@@ -60,6 +61,7 @@ function barLines({ most, groups }: Bars, { blocks }: ScreenOptions): readonly s
   ]);
 }
 
+/** A strip is a row with one character for each step of time. A legend of the characters follows the strips. */
 function stripLines({ marks, step, groups }: Strips, { blocks }: ScreenOptions): readonly string[] {
   const labels = groups.flatMap(({ rows }) => rows.map(({ label }) => label.length));
   const width = Math.max(0, ...labels);

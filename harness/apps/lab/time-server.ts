@@ -1,3 +1,5 @@
+// Measures how uncertain this machine's clock is, for `npm run lab` with `--time-server`. It's a small SNTP client. The
+// uncertainty is half the round trip to the time server, plus the server's own distance from its reference clock.
 import { createSocket } from 'node:dgram';
 import { once } from 'node:events';
 
@@ -16,10 +18,10 @@ export interface Asking {
 }
 
 /**
- * Asks a time server with one SNTP datagram (RFC 4330). If the answer is no use, it says why, and takes the 7 ms of
- * Spanner.
+ * Asks a time server with one SNTP datagram (RFC 4330). If the answer is no use, the result says why, and falls back on
+ * the uncertainty of 7 ms that Google's Spanner reports.
  *
- * @param server Its name, with a port if that's not 123
+ * @param server The server's name, with a port if that's not 123
  */
 export async function uncertaintyBy(
   server: string,
@@ -38,6 +40,7 @@ export async function uncertaintyBy(
   };
 }
 
+/** A usable reply: its uncertainty in `ms`, and how far this machine's clock is behind the server's. */
 interface Answer {
   readonly ms: number;
   readonly behindMs: number;
@@ -71,6 +74,7 @@ async function ask(
   }
 }
 
+/** Validates a reply, and computes the clock's offset and uncertainty. A string says what's wrong with the reply. */
 function read(reply: Buffer, request: Buffer, sentMs: number, gotMs: number): Answer | string {
   const isReply =
     reply.length >= PACKET_BYTES &&
@@ -78,12 +82,13 @@ function read(reply: Buffer, request: Buffer, sentMs: number, gotMs: number): An
     reply.subarray(ORIGIN, ORIGIN + 8).equals(request.subarray(SENT, SENT + 8));
   if (!isReply) return "doesn't talk like a time server.";
   const stratum = reply[1] ?? 0;
-  // A refusal may have the leap indicator of a clock that isn't set, so it comes first.
+  // A refusal (a kiss-o'-death packet) may have the leap indicator of a clock that isn't set, so it's checked first.
   const kiss = stratum === 0 ? reply.toString('latin1', KISS, KISS + 4) : '';
   if (/^[A-Z]{4}$/.test(kiss)) return KISSES[kiss] ?? `refuses to tell the time (${kiss}).`;
   if ((reply[0] ?? 0) >> 6 === NOT_SET || stratum === 0 || stratum > 15) return UNSET;
   const [arrivedMs, leftMs] = [timeAt(reply, ARRIVED), timeAt(reply, SENT)];
   const roundTripMs = gotMs - sentMs - (leftMs - arrivedMs);
+  // Half the server's root delay, plus its root dispersion.
   const fromSourceMs = (secondsAt(reply, 4) / 2 + secondsAt(reply, 8)) * 1000;
   const ms = roundTripMs / 2 + fromSourceMs;
   if (leftMs < arrivedMs || roundTripMs < 0) return "gave times that can't be true.";

@@ -1,3 +1,6 @@
+// The base class of the clusters that `npm run live` and `npm run etcd` inject faults into. It starts, kills and pauses
+// child processes, keeps track of network partitions, and reports all that as events. A subclass says how to launch a
+// process and how to enforce a partition, for the attendee's code (own-cluster.ts) or a real system (real/).
 import type { ChildProcess } from 'node:child_process';
 import type { ProcessId } from '../../engine/simulator/process.ts';
 import { machineMs, type NodeEvent } from './node-event.ts';
@@ -16,7 +19,7 @@ export abstract class LiveCluster {
   /** All participants. */
   readonly ids: readonly ProcessId[];
   readonly canPause: boolean = HAS_SIGSTOP;
-  /** Where their files are. */
+  /** The temporary folder for the participants' files. */
   protected readonly folder: string;
   protected readonly listener: ClusterListener;
   protected readonly children = new Map<ProcessId, ChildProcess>();
@@ -24,7 +27,9 @@ export abstract class LiveCluster {
   /** The processes that a partition doesn't affect. */
   protected spared: readonly ProcessId[] = [];
   readonly #paused = new Set<ProcessId>();
-  /** Others may notice a death before it's reported here. */
+  /**
+   * When each process was killed. Its crash gets that time, because others may notice the death before it's reported.
+   */
   readonly #killedMs = new Map<ProcessId, number>();
   readonly #reaper: Reaper;
 
@@ -85,7 +90,7 @@ export abstract class LiveCluster {
     return this.children.get(id)?.kill(isHeld ? 'SIGSTOP' : 'SIGCONT') === true;
   }
 
-  /** Its own clients, if it has any, ask for nothing new until then. */
+  /** Keeps the cluster's built-in clients, if it has any, from beginning operations until this time. */
   rest(_untilMs: number): void {}
 
   /** Partitions a process from all others, except those that are `spared`. */

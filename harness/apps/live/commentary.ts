@@ -1,3 +1,6 @@
+// The running commentary of `npm run live`. It follows the events of one cluster, keeps track of who is up, who leads
+// and whether clients get answers, and says in sentences what has changed. The screen draws its scoreboard from this
+// state, and the nemesis asks it whom to hit, and when the cluster has recovered from the last fault.
 import { beginningIn, endingIn } from '../../engine/scripted/client-notes.ts';
 import { list } from '../../engine/scripted/wording.ts';
 import type { ProcessId } from '../../engine/simulator/process.ts';
@@ -5,7 +8,7 @@ import { HERE, urlOf } from '../../workspace/system/localhost.ts';
 import { machineMs, ON_THEIR_WAY_MS, type NodeEvent } from './node-event.ts';
 import { NOT_YOUR_LOG, ClientHistory } from './gateway/client-history.ts';
 
-/** The colour of a line. Its words say the same. */
+/** The colour of a line. It only adds emphasis, so the words have to be clear without it. */
 export type Tone = 'good' | 'bad' | 'quiet' | 'plain';
 export type Say = (atMs: number, text: string, tone?: Tone) => void;
 
@@ -16,7 +19,8 @@ export interface ParticipantStatus {
   readonly tone: Tone;
 }
 
-interface Seen {
+/** What's known about one participant. `done` counts its answers, and `doneBefore` is that count at the last tick. */
+interface ParticipantState {
   state: 'starting' | 'up' | 'dead' | 'stopped' | 'paused' | 'cut off';
   /** The term or generation that it leads, as far as it knows. */
   leads?: string;
@@ -38,12 +42,12 @@ export class Commentary {
   readonly #rest: ((untilMs: number) => void) | undefined;
   readonly #hasLeader: boolean;
   #restsUntilMs = 0;
-  /** When the history is judged next, and the kind of the last wrong read. */
+  /** When the history of curl's requests is judged next, and the kind of the last wrong read, which isn't repeated. */
   #judgeMs = 0;
   #wrong: string | undefined;
   #electedAt = 0;
   #cuts = 0;
-  readonly #all: Map<ProcessId, Seen>;
+  readonly #all: Map<ProcessId, ParticipantState>;
   #leader: { readonly id: ProcessId; readonly number: number } | undefined;
   #elections = 0;
   readonly #reasons = new Map<ProcessId, string>();
@@ -111,7 +115,7 @@ export class Commentary {
     return (this.#lastDone ?? 0) > this.#changedAt;
   }
 
-  /** The one that the next key hits: the leader, or else the first that's up. */
+  /** The process that the next fault hits: the leader if it's up, or the first that's up if nobody has led yet. */
   target(): ProcessId | undefined {
     if (this.#leader !== undefined && this.#seen(this.#leader.id).state === 'up') {
       return this.#leader.id;
@@ -120,7 +124,9 @@ export class Commentary {
     return [...this.#all].find(([, { state }]) => state === 'up')?.[0];
   }
 
-  /** The code of a process can't go on. Others often stop for the same reason, and it's said only once. */
+  /**
+   * Reports that the code under test has stopped a process. Others often stop for the same reason, which is said once.
+   */
   stopped(id: ProcessId, sentence: string): void {
     this.#lose(id, 'stopped', machineMs());
     const known = [...this.#reasons.values()].includes(sentence);
@@ -136,7 +142,7 @@ export class Commentary {
   happened(event: NodeEvent): void {
     const { kind, process: id, at } = event;
     const atGateway = this.history.happened(event);
-    if (atGateway?.step === 'asked') this.#makeRoom(at);
+    if (atGateway?.step === 'asked') this.#restClients(at);
     if (atGateway !== undefined) return;
     if (kind === 'send' && ++this.#sent === SILENCE && this.#arrived === 0) {
       this.#say(at, 'No message arrives. Does a firewall block UDP on 127.0.0.1?', 'bad');
@@ -189,14 +195,17 @@ export class Commentary {
       case 'log':
         return this.#say(at, `${id} logs: ${(event.data as { text: string }).text}`, 'quiet');
       case 'timeout':
-        return this.#miss(id, event);
+        return this.#reportMissedLeader(id, event);
       case 'note':
         return this.#note(id, seen, event);
     }
   }
 
-  /** A new leader is only behind until the next write. With clients that never stop, no person could see that. */
-  #makeRoom(at: number): void {
+  /**
+   * Pauses the built-in clients while somebody uses curl. A new leader is only behind until the next write, so with
+   * clients that never stop, no person could see a stale read.
+   */
+  #restClients(at: number): void {
     if (this.#rest === undefined || this.#asked.size === 0) return;
     if (at > this.#restsUntilMs) {
       const clients = [...this.#all].flatMap(([id, { asks }]) => (asks === undefined ? [] : id));
@@ -215,7 +224,8 @@ export class Commentary {
     else this.#regain(id);
   }
 
-  #note(id: ProcessId, seen: Seen, event: NodeEvent): void {
+  /** Interprets a process's note: a client's operation begins or ends, a server leads, or other news to pass on. */
+  #note(id: ProcessId, seen: ParticipantState, event: NodeEvent): void {
     const {
       text,
       about,
@@ -261,7 +271,7 @@ export class Commentary {
       // In quotes, because zsh takes the question mark for a pattern.
       this.#say(event.at, `Read its memory: ${CURL} "${urlOf(seen.gateway)}/sky?quick"`);
     }
-    // Those it can reach will follow. Anybody else still believes in an older term.
+    // The servers that the leader can reach will follow it. Any other still believes in an older term.
     for (const each of this.#all.values()) if (each.state === 'up') delete each.leads;
     seen.leads = /\d+$/.exec(text)?.[0] ?? '';
     if (!isNew) return;
@@ -270,7 +280,7 @@ export class Commentary {
     this.#lostAt = undefined;
   }
 
-  #answer(seen: Seen, at: number): void {
+  #answer(seen: ParticipantState, at: number): void {
     seen.done++;
     if (this.#isStuck) {
       this.#say(at, `Clients get answers again, after ${ms(at - (this.#lastDone ?? at))}.`, 'good');
@@ -279,18 +289,18 @@ export class Commentary {
     this.#lastDone = at;
   }
 
-  /** The first timer that runs out without a leader is what starts an election. */
-  #miss(id: ProcessId, { at, data }: NodeEvent): void {
+  /** Mentions the first timer that runs out after the leader was lost, because that's what starts an election. */
+  #reportMissedLeader(id: ProcessId, { at, data }: NodeEvent): void {
     if (this.#lostAt === undefined || this.#hasMissed) return;
     // That's the heartbeat of an old leader.
     if (this.#seen(id).leads !== undefined) return;
-    // These have nothing to do with leaders.
+    // These timers have nothing to do with leaders.
     if (/\b(apply|patience)\b/.test(String(data))) return;
     this.#hasMissed = true;
     this.#say(at, `${id} hears from no leader: its timer '${String(data)}' ran out.`, 'quiet');
   }
 
-  #lose(id: ProcessId, state: Seen['state'], at: number): void {
+  #lose(id: ProcessId, state: ParticipantState['state'], at: number): void {
     const seen = this.#seen(id);
     seen.state = state;
     this.#changedAt = at;
@@ -307,8 +317,8 @@ export class Commentary {
     else delete this.#seen(id).leads;
   }
 
-  #seen(id: ProcessId): Seen {
-    return this.#all.get(id) as Seen;
+  #seen(id: ProcessId): ParticipantState {
+    return this.#all.get(id) as ParticipantState;
   }
 
   #named(id: ProcessId): string {
@@ -326,14 +336,14 @@ export class Commentary {
     });
   }
 
-  /** What each row did since it was asked last, as one character. */
+  /** For each participant, one character that shows what it has done since the last call. `LEGEND` explains them. */
   cells(): readonly string[] {
-    this.#notice();
+    this.#reportIfStuck();
     return [...this.#all].map(([id, seen]) => {
       const fresh = seen.done - seen.doneBefore;
       seen.doneBefore = seen.done;
       if (seen.state === 'dead' || seen.state === 'starting') return ' ';
-      // Who is cut off may still answer those on its side.
+      // A process that's cut off may still answer those on its side.
       if (fresh > 0) return BARS[Math.min(fresh, BARS.length - 1)] as string;
       if (seen.state !== 'up') return '.';
       return id === this.#leader?.id ? '█' : '─';
@@ -353,15 +363,16 @@ export class Commentary {
     this.#judgeMs = now + 10 * (machineMs() - beganMs);
   }
 
-  /** Whether it has gateways, and no clients of its own. */
+  /** Whether the cluster only serves external clients: it has gateways, and no clients of its own. */
   get #isForOutsiders(): boolean {
     return (
       this.#asked.size === 0 && [...this.#all.values()].some(({ gateway }) => gateway !== undefined)
     );
   }
 
-  #notice(): void {
-    // People from outside may want nothing for a while.
+  /** Says once that clients have stopped getting answers. */
+  #reportIfStuck(): void {
+    // External clients may just want nothing for a while.
     if (this.#isForOutsiders) return;
     const now = machineMs();
     // After a rest, clients take up to a second to ask again.
@@ -411,13 +422,13 @@ function ms(time: number): string {
   return `${Math.round(time).toLocaleString('en')} ms`;
 }
 
-/** So many messages that one of them must have arrived. */
+/** If none of this many messages has arrived, something blocks the network. */
 const SILENCE = 100;
-/** Long enough to press a few keys, and to copy the next command. */
+/** How long the built-in clients rest after a curl: long enough to press a few keys, and to copy the next command. */
 const REST_MS = 60_000;
 const BARS = '─▁▂▃▄▅▆▇';
 const LEGEND = '█ leads  ─ up  ▃ answers  . out of reach';
-/** Longer than a client needs with all its retries. */
+/** After this long without an answer, clients count as stuck. It's longer than one needs with all its retries. */
 const STUCK_MS = 1_200;
 /** In Windows PowerShell, `curl` alone is another program, with other options. */
 const CURL = process.platform === 'win32' ? 'curl.exe' : 'curl';

@@ -1,3 +1,5 @@
+// The disk of a participant in a live cluster, kept in one real file so that it survives `kill -9`. Each record in the
+// file is a four-byte length, followed by the writes of one flush in V8's serialization format.
 import {
   appendFileSync,
   closeSync,
@@ -20,8 +22,8 @@ export type Writes = SavedDisk['unflushed'];
 export class Journal {
   readonly #path: string;
   readonly #file: number;
-  /** Whether it has written something that no sync has begun for. */
-  #isAhead = false;
+  /** Whether the file has data for which no sync has begun. */
+  #hasUnsyncedData = false;
   /** What waits for the next sync. Undefined while none is running. */
   #waiting: (() => void)[] | undefined;
 
@@ -54,24 +56,31 @@ export class Journal {
     return all;
   }
 
-  /** @throws what the file system says, for example ENOSPC */
+  /**
+   * Appends the disk's unflushed writes, and waits for the sync. @throws what the file system says, for example ENOSPC
+   */
   flush(contents: DiskContents): void {
     this.write(contents);
     fdatasyncSync(this.#file);
-    this.#isAhead = false;
+    this.#hasUnsyncedData = false;
   }
 
-  /** A flush without the wait. No message may reveal it before `whenSafe`. @throws as `flush` does */
+  /**
+   * Appends like `flush`, but doesn't sync. No message may reveal these writes before `whenSafe` calls back.
+   * @throws as `flush` does
+   */
   write(contents: DiskContents): void {
     const data = serialize(contents.save().unflushed);
     const head = Buffer.alloc(HEAD);
     head.writeUInt32LE(data.length);
     // Unlike writeSync, it never stops halfway without a word when the disk is almost full.
     appendFileSync(this.#file, Buffer.concat([head, data]));
-    this.#isAhead = true;
+    this.#hasUnsyncedData = true;
   }
 
-  /** Acts once all that was written is safe, in the order of the calls. Many steps share a sync: that's group commit. */
+  /**
+   * Calls `act` once all earlier writes are synced, in the order of the calls. Many steps share a sync (group commit).
+   */
   whenSafe(act: () => void): void {
     if (this.#waiting !== undefined) return void this.#waiting.push(act);
     this.#waiting = [act];
@@ -86,8 +95,8 @@ export class Journal {
       for (const act of acts) act();
       this.#sync();
     };
-    if (!this.#isAhead) return goOn();
-    this.#isAhead = false;
+    if (!this.#hasUnsyncedData) return goOn();
+    this.#hasUnsyncedData = false;
     fdatasync(this.#file, goOn);
   }
 

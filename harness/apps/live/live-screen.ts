@@ -1,3 +1,5 @@
+// What `npm run live` shows in the terminal. Sentences about the clusters scroll by with their times, and below them a
+// scoreboard is redrawn at each tick, with a row for each participant. commentary.ts supplies the contents.
 import type { ChalkInstance } from 'chalk';
 import { wrap } from '../../engine/text/wrap.ts';
 import { paint } from '../../workspace/terminal/paint.ts';
@@ -44,18 +46,20 @@ export class LiveScreen {
   }
 
   tick(commentaries: readonly Commentary[]): void {
-    commentaries.forEach((each, i) => this.#strips[i]?.add(each.cells(), this.#width - WORDS));
-    this.#tell();
+    commentaries.forEach((each, i) =>
+      this.#strips[i]?.add(each.cells(), this.#width - STATE_COLUMNS),
+    );
+    this.#printNews();
     this.#board?.draw(this.#scores(commentaries));
   }
 
-  /** The news stay, and the scoreboard goes. */
+  /** Removes the scoreboard, and leaves the news on the screen. */
   end(): void {
     this.#board?.end();
   }
 
-  /** In order of time. What happened at the same moment stands side by side. */
-  #tell(): void {
+  /** Prints the queued news in order of time. What happened in two clusters at the same moment stands side by side. */
+  #printNews(): void {
     const news = this.#news.toSorted((a, b) => a.at - b.at);
     this.#news = [];
     for (let first = news.shift(); first !== undefined; first = news.shift()) {
@@ -82,8 +86,9 @@ export class LiveScreen {
     const rows = commentaries[0]?.rows().map(({ id }, row) => {
       const cells = commentaries.map((commentary, column) => {
         const { words = '', tone = 'plain' } = commentary.rows()[row] ?? {};
-        const strip = this.#strips[column]?.row(row, this.#width - WORDS, this.#colour) ?? '';
-        return `${inTone(this.#colour, tone)(words.padEnd(WORDS))}${strip}`;
+        const strip =
+          this.#strips[column]?.row(row, this.#width - STATE_COLUMNS, this.#colour) ?? '';
+        return `${inTone(this.#colour, tone)(words.padEnd(STATE_COLUMNS))}${strip}`;
       });
       return this.#line(id.padStart(MARGIN), cells);
     });
@@ -145,8 +150,8 @@ function inTone(colour: ChalkInstance, tone: Tone): (text: string) => string {
   return tone === 'good' ? colour.green.bold : colour.red;
 }
 
-/** One key kills two leaders within a few ms. */
+/** News this close together shares a line, because one key kills the leaders of two clusters within a few ms. */
 const ONE_MOMENT_MS = 20;
 const MARGIN = 7;
-/** The state of a participant, and a space. */
-const WORDS = 13;
+/** The width of a participant's state on the scoreboard, with a space. */
+const STATE_COLUMNS = 13;

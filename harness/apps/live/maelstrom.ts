@@ -1,3 +1,6 @@
+// Runs the attendee's ABD register from exercise 03 as a node of Maelstrom, Jepsen's workbench for distributed
+// algorithms. Maelstrom starts several such nodes, exchanges JSON messages with them over stdin and stdout, and checks
+// the history of reads and writes for linearizability.
 import { randomInt } from 'node:crypto';
 import { basename } from 'node:path';
 import { createInterface } from 'node:readline';
@@ -141,6 +144,7 @@ class Actor implements World {
     );
   }
 
+  /** Runs one handler of the process, and then carries out its effects. */
   act(step: (host: Host) => void): void {
     this.#nowMs = Date.now();
     this.#effects = [];
@@ -213,7 +217,9 @@ function failed(code: number, text: string): MaelstromBody {
   return { type: 'error', code, text };
 }
 
-/** The only code here that leaves open whether the operation happened. All others say that it didn't. */
+/**
+ * Maelstrom's error codes. Only `TIMEOUT` leaves open whether the operation happened. The others say that it didn't.
+ */
 const TIMEOUT = 0;
 const NOT_SUPPORTED = 10;
 const UNAVAILABLE = 11;

@@ -1,3 +1,6 @@
+// The main loop of `npm run live`. As in Jepsen, the nemesis is the part that injects faults: it kills, pauses and cuts
+// off processes when somebody presses a key, or when a script does. It also passes each cluster's events to its
+// commentary and its recording. A "side" is one cluster, since two can run side by side.
 import { randomInt } from 'node:crypto';
 import type { ProcessId } from '../../engine/simulator/process.ts';
 import { list } from '../../engine/scripted/wording.ts';
@@ -22,7 +25,7 @@ export interface NamedCluster {
   readonly recorded?: (event: NodeEvent) => boolean;
   /** Says in words whether anything broke so far. */
   readonly verdict: (commentary: Commentary) => string;
-  /** Undefined if nobody can tell. */
+  /** Whether a guarantee has broken so far. It's missing if the cluster has no such check. */
   readonly hasBroken?: () => boolean;
 }
 
@@ -51,7 +54,7 @@ export class LiveNemesis {
       const commentary = new Commentary(
         side.ids,
         (at, text, tone) => this.#screen.say(column, at, text, tone),
-        // A script waits for their answers.
+        // With a script, the clients never rest, because it waits for their answers.
         script === undefined ? (untilMs) => cluster.rest(untilMs) : undefined,
         side.hasLeader,
       );
@@ -198,13 +201,13 @@ const SCRIPT: Script = [
   ['r', 100],
   ['q', 'well'],
 ];
-/** Plays a script if there's no terminal, so that something happens anyway. */
+/** Returns the script if there's no terminal to press keys in, so that something happens anyway. */
 export function unattended(script = SCRIPT): Script | undefined {
   return isTerminal() ? undefined : script;
 }
 /**
- * Kills random servers and cuts leaders off, in random order. After kills, everybody has to go on with what's on disk
- * in the end.
+ * Makes a script that kills random servers and cuts leaders off, in random order. If it has kills, it ends by killing
+ * and restarting all servers, so that they have to go on with what's on disk.
  */
 export function breaking(kills: number, cuts: number): Script {
   const script: Script[number][] = [];
@@ -219,6 +222,7 @@ export function breaking(kills: number, cuts: number): Script {
   return [...script, ['a', 'serving'], ['r', 0], ['r', 'serving'], ['q', 500]];
 }
 const MAX_DOWN_MS = 300;
+/** How long the cluster has to be well before a script presses its next key. */
 const CALM_MS = 300;
-/** For a leader or an answer. It usually takes a fraction of a second. */
+/** How long a script waits for a leader or an answer. That usually takes a fraction of a second. */
 const TIMEOUT_MS = 30_000;

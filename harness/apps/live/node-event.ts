@@ -1,3 +1,5 @@
+// The data that passes between the processes of a live cluster: the events that they report to the command, and the
+// messages that they send each other. It also has the clock that they share.
 import type { Writes } from './journal.ts';
 import type { ProcessId, TraceKind } from '../../engine/simulator/trace.ts';
 
@@ -7,7 +9,7 @@ export interface NodeEvent {
   readonly process: ProcessId;
   /** The machine's own clock in ms, the same for all processes. */
   readonly at: number;
-  /** Names it, if others may refer to it: a step, a message or a timer. */
+  /** A unique name, if other events may refer to this one: a step, a message or a timer. */
   readonly key?: string;
   /** The key of the event that caused it. */
   readonly cause?: string | undefined;
@@ -54,5 +56,8 @@ export function machineMs(): number {
   return Number(process.hrtime.bigint()) / 1e6;
 }
 
-/** Longer than a report takes from any process. Without it, a leader may seem to act before it was elected. */
+/**
+ * How long to wait before events are judged, which is longer than a report takes from any process. Without that wait, a
+ * leader may seem to act before it was elected.
+ */
 export const ON_THEIR_WAY_MS = 250;

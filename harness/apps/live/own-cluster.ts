@@ -1,3 +1,5 @@
+// A live cluster of the attendee's own code. It forks one process for each participant (participant.ts), tells them
+// each other's ports, and passes their reports on. Pauses and partitions are orders that the participants carry out.
 import { type ChildProcess, fork } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -57,7 +59,7 @@ export class OwnCluster extends LiveCluster {
       if (said.kind === 'stopped') this.listener.stopped(id, said.sentence);
       if (said.kind === 'listens') this.#ports[id] = said.port;
       if (said.kind === 'listens' && said.gateway !== undefined) this.#gateways[id] = said.gateway;
-      // None can begin before all have a port.
+      // No participant can begin before all have a port.
       if (said.kind !== 'listens' || Object.keys(this.#ports).length < this.ids.length) return;
       for (const each of this.children.values())
         tell(each, { ports: this.#ports, gateways: this.#gateways });
@@ -97,6 +99,6 @@ export class OwnCluster extends LiveCluster {
 }
 
 function tell(child: ChildProcess, what: ParticipantConfig | ControlMessage): void {
-  // It may have ended just now. Without a callback, that would be an error that nobody catches.
+  // The child may have ended just now. Without a callback, that would be an error that nobody catches.
   if (child.connected) child.send(what, () => {});
 }

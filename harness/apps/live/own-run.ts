@@ -1,3 +1,5 @@
+// The attendee's side of a live run. It loads the exercise's `live.ts`, gives the nemesis a cluster of the attendee's
+// code, records that cluster's events, and judges the recording with the exercise's own invariants.
 import { judge, type Outcome } from '../../engine/guarantee/marking/judge.ts';
 import type { Live } from '../../engine/contracts/live.ts';
 import type { ProcessId } from '../../engine/simulator/process.ts';
@@ -43,7 +45,7 @@ export class OwnRun implements NamedCluster {
     this.cluster = (listener) => new OwnCluster(this.ids, code, reaper, listener, gateways);
   }
 
-  /** `attempt` is the file to run. With `isAlone`, it only serves external clients. */
+  /** Prepares a run of the file `attempt`. With `isAlone`, the cluster has no built-in clients, only external ones. */
   static async of(
     exercise: Exercise,
     attempt: string,
@@ -104,7 +106,7 @@ export class OwnRun implements NamedCluster {
   }
 }
 
-/** What to say at the end. It's never *holds*, because this was only one run. */
+/** The sentence that ends a live run. It never says that a guarantee holds, because this was only one run. */
 export function closingMessage({ verdict, story }: Outcome, commentary: Commentary): string {
   if (verdict !== 'holds') return visible(story);
   const counted = commentary.counted();
@@ -114,5 +116,5 @@ export function closingMessage({ verdict, story }: Outcome, commentary: Commenta
 /** The ports for external clients. The system picks the missing ones. */
 type GatewayPorts = Readonly<Record<ProcessId, number>>;
 
-/** Clients of etcd try the first one by themselves. */
+/** The ports of `npm run etcd`. The first is etcd's default, which its clients try by themselves. */
 const ETCD_PORTS = { s1: 2379, s2: 22379, s3: 32379 };

@@ -1,6 +1,6 @@
 // The program of one process in a live cluster. The command (`npm run live` or `npm run etcd`) forks it, and sends it a
-// `Role` and then control messages over IPC. It loads the attendee's class, opens its sockets, and leaves the rest to
-// participant/real-world.ts.
+// `ParticipantConfig` and then control messages over IPC. It loads the attendee's class, opens its sockets, and leaves
+// the rest to participant/real-world.ts.
 import { troubleOf } from '../../workspace/runner/trouble.ts';
 import { type ControlMessage, type ParticipantConfig, tell } from './control-messages.ts';
 import { Gateway } from './gateway/gateway.ts';

@@ -5,7 +5,11 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
-/** Ends every process and deletes their folder, however the command ends. */
+/**
+ * Makes sure that a live cluster leaves nothing behind, however the command ends. It starts a detached process
+ * (reap.js) and tells it the id of each child. When the pipe between them closes, that process kills the children and
+ * deletes their temporary folder.
+ */
 export class Reaper {
   readonly folder = mkdtempSync(join(tmpdir(), 'kata-live-'));
   readonly #process: ChildProcess;
@@ -21,13 +25,13 @@ export class Reaper {
   }
 
   watch(child: ChildProcess): void {
-    // Somebody may have quit before it began.
+    // Somebody may have quit before the child started, and then the reaper is gone.
     if (this.#process.stdin?.writable !== true) child.kill('SIGKILL');
     this.#process.stdin?.write(`+${child.pid}\n`);
     child.once('exit', () => this.#process.stdin?.write(`-${child.pid}\n`));
   }
 
-  /** Resolves when everything is gone. */
+  /** Kills the processes and deletes the folder now. Resolves when everything is gone. */
   async reap(): Promise<void> {
     this.#process.stdin?.end();
     await once(this.#process, 'exit');

@@ -1,3 +1,6 @@
+// Turns what the processes of a live cluster report into an ordinary `Trace`. Reports arrive in any order, and a killed
+// process may never send its last ones. So the events are sorted by the machine's clock, the most recent ones are held
+// back, and missing sends, flushes and message losses are reconstructed.
 import { DiskContents } from '../../engine/simulator/disk.ts';
 import type { Timer } from '../../engine/simulator/timers.ts';
 import { CODES, NO_CAUSE, NO_PROCESS, Trace } from '../../engine/simulator/trace.ts';
@@ -17,7 +20,7 @@ export class LiveRecording {
     this.#latestMs = new Map(processes.map((id) => [id, 0]));
   }
 
-  /** Returns whether there was still room for it. */
+  /** Records an event. Returns false if the recording is full, or has ended. */
   add(event: NodeEvent): boolean {
     this.#hasEnded ||= endsJudging(event);
     if (this.#hasEnded || this.#events.length >= MAX_EVENTS) return false;
@@ -116,7 +119,7 @@ function savedIn(events: readonly NodeEvent[]): readonly NodeEvent[] {
   });
 }
 
-/** Messages that nobody received, because the other process was down. */
+/** Makes a 'lose' event for each message that nobody received, because the other process was down. */
 function lostIn(events: readonly NodeEvent[]): readonly NodeEvent[] {
   const ended = new Set(events.map(({ kind, cause }) => (kind === 'send' ? undefined : cause)));
   return events.flatMap(({ kind, key = '', at }) =>
@@ -134,7 +137,7 @@ interface Written {
 
 /** The longest time that a message takes. */
 const LATEST_MS = 20;
-/** They take about 200 MB. */
+/** The recording's limit. This many events take about 200 MB. */
 const MAX_EVENTS = 300_000;
 
 /** The data of a timer in a trace. */

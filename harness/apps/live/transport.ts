@@ -1,3 +1,5 @@
+// The network between the participants of a live cluster, on this machine's loopback interface. Like the simulated
+// network, it may lose and reorder messages.
 import { createSocket } from 'node:dgram';
 import { once } from 'node:events';
 import { type AddressInfo, connect, createServer } from 'node:net';
@@ -8,42 +10,42 @@ import type { LiveMessage } from './node-event.ts';
 
 /** Brings messages to other processes as UDP datagrams. Those that are too large for one go over TCP, to the same port. */
 export class UdpTransport {
-  readonly #small = createSocket('udp4', (bytes) => this.#take(bytes));
-  readonly #large = createServer((socket) => {
+  readonly #udp = createSocket('udp4', (bytes) => this.#take(bytes));
+  readonly #tcp = createServer((socket) => {
     buffer(socket).then(
       (bytes) => this.#take(bytes),
       () => {},
     );
   });
-  /** For each port: the large messages that it hasn't taken yet. */
+  /** For each destination port, the number of large messages that are still being sent. */
   readonly #waiting = new Map<number, number>();
   #hear: (sent: LiveMessage) => void = () => {};
 
   private constructor() {}
 
   /**
-   * Opens it at a port, or at another if that one is taken by now. A port that's free for TCP may be taken for UDP, so
-   * it tries a few.
+   * Opens a transport at a port, or at another if that one is taken by now. A port that's free for TCP may be taken for
+   * UDP, so it tries a few.
    *
    * @throws what the system says, if it gets none of them
    */
   static async open(port: number, tries = MAX_TRIES): Promise<UdpTransport> {
     const transport = new UdpTransport();
     try {
-      await listen(transport.#large, port);
-      await once(transport.#small.bind(transport.port, HERE), 'listening');
+      await listen(transport.#tcp, port);
+      await once(transport.#udp.bind(transport.port, HERE), 'listening');
     } catch (error) {
       transport.close();
       if (tries === 1) throw error;
       return UdpTransport.open(0, tries - 1);
     }
     // A message that can't leave is lost, like any other.
-    transport.#small.on('error', () => {});
+    transport.#udp.on('error', () => {});
     return transport;
   }
 
   get port(): number {
-    return (this.#large.address() as AddressInfo).port;
+    return (this.#tcp.address() as AddressInfo).port;
   }
 
   /** Sets the receiver. Until then, messages are lost. */
@@ -53,7 +55,7 @@ export class UdpTransport {
 
   send(sent: LiveMessage, port: number): void {
     const bytes = serialize(sent);
-    if (bytes.length <= LARGEST) return this.#small.send(bytes, port, HERE);
+    if (bytes.length <= MAX_DATAGRAM_BYTES) return this.#udp.send(bytes, port, HERE);
     const waiting = this.#waiting.get(port) ?? 0;
     // A process that's paused or busy takes nothing. More would only fill the memory, so it's lost.
     if (waiting >= MAX_WAITING) return;
@@ -77,12 +79,12 @@ export class UdpTransport {
   }
 
   close(): void {
-    this.#small.close();
-    this.#large.close();
+    this.#udp.close();
+    this.#tcp.close();
   }
 }
 
 const MAX_WAITING = 8;
 const MAX_TRIES = 5;
-/** In bytes. By default, macOS refuses larger datagrams. */
-const LARGEST = 9_216;
+/** The largest message that goes over UDP. By default, macOS refuses larger datagrams. */
+const MAX_DATAGRAM_BYTES = 9_216;

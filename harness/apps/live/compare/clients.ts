@@ -1,3 +1,5 @@
+// The workload of `npm run etcd -- --compare` while faults are injected: concurrent reads, writes and compare-and-sets
+// through etcd's API. Each is recorded with its times, so that verdict.ts can check the history.
 import { randomInt } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Operation } from '../../../engine/linearizability/history.ts';
@@ -25,7 +27,7 @@ type Heard = Partial<Operation> | undefined;
  */
 export class Clients {
   readonly history: Operation[] = [];
-  /** The writes of that last client, in the order of their answers. */
+  /** The confirmed writes of the client that writes each key once, in the order of their answers. */
   readonly confirmed: Confirmed[] = [];
   readonly #servers: ComparedServers;
   readonly #isSerializable: boolean;
@@ -40,11 +42,14 @@ export class Clients {
   constructor(servers: ComparedServers, isSerializable: boolean) {
     this.#servers = servers;
     this.#isSerializable = isSerializable;
-    for (const [i, name] of NAMES.entries()) void this.#fight(name, serverOf(i));
+    for (const [i, name] of NAMES.entries()) void this.#contend(name, serverOf(i));
     void this.#writeOnce();
   }
 
-  /** Short histories are quick to judge, and each round leaves keys for the last read. */
+  /**
+   * Moves the contending clients to fresh keys. Short histories are quick to judge, and each round leaves keys for the
+   * last read.
+   */
   takeNewKeys(): void {
     this.#round++;
   }
@@ -73,19 +78,20 @@ export class Clients {
     }
   }
 
-  async #fight(name: string, id: ProcessId): Promise<void> {
+  /** The loop of one contending client, which sends random operations to the server `id`. */
+  async #contend(name: string, id: ProcessId): Promise<void> {
     let life = 1;
     while (this.#isRunning) {
-      await sleep(BREATH_MS);
+      await sleep(THINK_TIME_MS);
       if (!this.#servers.isUp(id)) continue;
       const key = `${KEYS[randomInt(KEYS.length)]}${this.#round}`;
-      const answered = this.#doAnything(`${name}${life}@${id}`, id, key);
+      const answered = this.#sendRandomOperation(`${name}${life}@${id}`, id, key);
       // A late answer still counts. A client does one thing at a time, so it goes on under a new name.
       if (!(await Promise.race([answered, sleep(TIMEOUT_MS, false)]))) life++;
     }
   }
 
-  async #doAnything(client: string, id: ProcessId, key: string): Promise<boolean> {
+  async #sendRandomOperation(client: string, id: ProcessId, key: string): Promise<boolean> {
     const place = `${id} ${key}`;
     const count = (more: number) => this.#open.set(place, (this.#open.get(place) ?? 0) + more);
     if ((this.#open.get(place) ?? 0) >= MAX_OPEN || randomInt(2) === 0) {
@@ -102,7 +108,9 @@ export class Clients {
     return isAnswered;
   }
 
-  /** It never waits for an answer, so it notices at once when writes work again. */
+  /**
+   * The client that writes each key once. It never waits for an answer, so it notices at once when writes work again.
+   */
   async #writeOnce(): Promise<void> {
     for (let nth = 1; this.#isRunning; nth++, await sleep(WRITE_EVERY_MS)) {
       const [by, askedMs] = [serverOf(nth), machineMs()];
@@ -125,7 +133,10 @@ export class Clients {
     return answer && { result: valueOf(answer.kvs?.[0]?.value) };
   }
 
-  /** If it fails, it reads the value, as Kubernetes does. The checker learns more from that read than from a "no". */
+  /**
+   * A compare-and-set that reads the value if it fails, as Kubernetes does. The checker learns more from that read than
+   * from a "no".
+   */
   async #compareAndSet(id: ProcessId, key: string, from: number, to: number): Promise<Heard> {
     const answer = await this.#servers.ask(id, 'Txn', {
       compare: [{ key, target: BY_VALUE, value: String(from) }],
@@ -138,7 +149,9 @@ export class Clients {
     return result === from ? { result: false } : { op: 'read', argument: undefined, result };
   }
 
-  /** Whether it was answered. Until then, it's pending. */
+  /**
+   * Adds an operation to the history as pending, and completes it if an answer comes. Resolves with whether one did.
+   */
   async #record(asked: Asked, ask: () => Promise<Heard>): Promise<boolean> {
     const pending = { ...asked, invokedAt: machineMs() };
     const index = this.history.push(pending) - 1;
@@ -158,18 +171,24 @@ function valueOf(text: string | undefined): number | null {
   return text === undefined ? null : Number(text);
 }
 
-/** Two for each server. */
+/** The contending clients, two for each server. */
 const NAMES = ['anna', 'ben', 'carl', 'dora', 'emil', 'finn'];
 const KEYS = ['x', 'y'];
 const ALL_KEYS = { key: '\0', rangeEnd: '\0' };
 /** `Compare.VALUE` in etcd's rpc.proto. */
 const BY_VALUE = 3;
-/** Less than an election takes. etcd would keep a client waiting for 5 s if it has passed its request to a dead leader. */
+/**
+ * How long a client waits for an answer, which is less than an election takes. etcd would keep a client waiting for 5 s
+ * if it has passed its request to a dead leader.
+ */
 export const TIMEOUT_MS = 100;
-/** To the servers in turn. It limits how exact the time to the next write is. */
+/** How often a fresh key is written, to the servers in turn. It limits how exact the time to the next write is. */
 export const WRITE_EVERY_MS = 10;
-const BREATH_MS = 10;
-/** Of one key at one server. The checker may have to try every subset of the changes that overlap. */
+const THINK_TIME_MS = 10;
+/**
+ * The most unanswered changes of one key at one server. The checker may have to try every subset of the changes that
+ * overlap.
+ */
 const MAX_OPEN = 2;
-/** Then it's asked again, because the leader may have changed. */
+/** The last read is sent again after this long, because the leader may have changed. */
 const LAST_READ_MS = 1_000;

@@ -1,3 +1,6 @@
+// `npm run etcd -- --compare` measures etcd on the attendee's log against the real etcd. Each side in turn gets a
+// benchmark of writes (speed.ts), and then kills and partitions (faults.ts), whose history is checked for
+// linearizability (verdict.ts). report.ts prints the results.
 import { plural } from '../../../engine/text/plural.ts';
 import type { Exercise } from '../../../workspace/exercises/catalog.ts';
 import { etcdVersion, howToInstall } from '../real/etcd.ts';
@@ -14,7 +17,7 @@ import { verdictOn } from './verdict.ts';
 export interface ComparisonOptions {
   readonly kills: number;
   readonly cuts: number;
-  /** For each number of clients. */
+  /** How long the benchmark lasts for each number of clients. */
   readonly seconds: number;
   readonly serializable?: true;
   readonly onlyYours?: true;
@@ -60,7 +63,7 @@ async function measure(
       });
     }
     if (kinds.length === 0) return column;
-    // With new servers: the faster side would have the longer log to restart from.
+    // The faults get fresh servers, because otherwise the faster side would have the longer log to restart from.
     const suffered = await ComparedServers.during(make, true, (servers) => {
       timeStart(servers);
       return suffer(servers, kinds, asked.serializable === true, (done) =>

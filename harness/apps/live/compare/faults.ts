@@ -1,3 +1,5 @@
+// The fault phase of `npm run etcd -- --compare`. It hits one leader after the other while clients record a history,
+// and measures how long each failover keeps the cluster from confirming writes.
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Operation } from '../../../engine/linearizability/history.ts';
 import type { ProcessId } from '../../../engine/simulator/process.ts';
@@ -13,16 +15,17 @@ export interface LeaderFault {
   readonly kind: Kind;
   readonly victim: ProcessId;
   readonly atMs: number;
-  /** From then until the next leader had confirmed a write that was sent after the fault. */
+  /** The time from the fault until the next leader had confirmed a write that was sent after the fault. */
   readonly pauseMs: number;
   readonly repairedMs: number;
 }
 
+/** The result of the fault phase: the injected faults, and the clients' history. */
 export interface Suffered {
   readonly startedMs: number;
   readonly faults: readonly LeaderFault[];
   readonly history: readonly Operation[];
-  /** Why it ended before the last read. */
+  /** Why the phase ended before the last read, if it did. */
   readonly trouble: string | undefined;
 }
 
@@ -39,11 +42,11 @@ export async function suffer(
   try {
     for (const kind of kinds) {
       tell(faults.length);
-      await allWork(servers, clients);
+      await awaitWritesEverywhere(servers, clients);
       faults.push(await hit(servers, clients, kind));
       clients.takeNewKeys();
     }
-    await allWork(servers, clients);
+    await awaitWritesEverywhere(servers, clients);
     const { term } = servers.leader;
     await servers.kill(IDS);
     clients.stop();
@@ -59,7 +62,7 @@ export async function suffer(
   return { startedMs: servers.startedMs, faults, history: clients.history, trouble };
 }
 
-/** Kills and cuts, each spread evenly among the others. */
+/** The order of the faults: kills and cuts, each spread evenly among the others. */
 export function mixed(kills: number, cuts: number): readonly Kind[] {
   const killsIn = (rounds: number) => Math.ceil((rounds * kills) / (kills + cuts));
   return Array.from({ length: kills + cuts }, (_, i) =>
@@ -68,7 +71,10 @@ export function mixed(kills: number, cuts: number): readonly Kind[] {
 }
 
 /** Waits until each server has confirmed a new write under the same leader. A server that returns may depose it. */
-async function allWork(servers: ComparedServers, { confirmed }: Clients): Promise<void> {
+async function awaitWritesEverywhere(
+  servers: ComparedServers,
+  { confirmed }: Clients,
+): Promise<void> {
   const [nowMs, before] = [machineMs(), confirmed.length];
   await servers.until('a write at each server', () => {
     const sinceMs = Math.max(nowMs, servers.leader.sinceMs);
@@ -77,6 +83,7 @@ async function allWork(servers: ComparedServers, { confirmed }: Clients): Promis
   });
 }
 
+/** Kills or cuts off the leader, waits for a write under its successor, and repairs the fault. */
 async function hit(
   servers: ComparedServers,
   { confirmed }: Clients,
@@ -102,5 +109,8 @@ async function hit(
   return { kind, victim, atMs, pauseMs: write.answeredMs - atMs, repairedMs };
 }
 
-/** Only now can the old leader's values be stale. Each of its clients asks at least once more. */
+/**
+ * How long a cut lasts after the next leader's first write. Only then can the old leader's values be stale, and in this
+ * time each of its clients asks at least once more.
+ */
 const LINGER_MS = 1.5 * TIMEOUT_MS;

@@ -1,3 +1,5 @@
+// Formats the results of `npm run etcd -- --compare`: a table with a column for each side (the attendee's etcd and the
+// real one), and an explanation of one violation if the checker has found any.
 import { explainHistory } from '../../../engine/linearizability/explanation.ts';
 import type { Operation } from '../../../engine/linearizability/history.ts';
 import { plural } from '../../../engine/text/plural.ts';
@@ -13,7 +15,7 @@ export interface Column {
   firstLeaderMs?: number;
   readonly speeds: Map<number, Speed>;
   judged?: Suffered & LiveVerdict;
-  /** Why it ended early. */
+  /** Why the measurement ended early, if it did. */
   trouble?: string | undefined;
 }
 
@@ -93,7 +95,7 @@ export function story({ name, judged }: Column): string | undefined {
   return [paragraph(told.filter(Boolean).join(' ')), drawn, paragraph(legend)].join('\n\n');
 }
 
-/** The shortest first. */
+/** How long writes paused after each fault of this kind, in ms, with the shortest first. */
 function pauses({ judged }: Column, kind: Kind): readonly number[] {
   const faults = judged?.faults.filter((fault) => fault.kind === kind) ?? [];
   return faults.map(({ pauseMs }) => pauseMs).toSorted((a, b) => a - b);
@@ -116,6 +118,6 @@ function inMs(ms: number | undefined, digits = 0): string | undefined {
   return ms === undefined ? undefined : `${figure(ms, digits)} ms`;
 }
 
-/** For the story. Among so many, there's a short one. */
+/** How many violations are shortened to pick one for the story. Among so many, there's a short one. */
 const CANDIDATES = 20;
 const FAULTS = { kill: 'leaders killed with kill -9', cut: 'leaders cut off' };

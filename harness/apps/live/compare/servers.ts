@@ -1,3 +1,6 @@
+// Gives `npm run etcd -- --compare` one interface to both kinds of clusters: etcd on the attendee's log (`yours`) and
+// the real etcd (`real`). The benchmark and the fault phase use it to send requests, follow the leader and kill
+// servers.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { EtcdClient } from '../../etcd/client.ts';
 import type { GrpcResponse, Name, GrpcRequest } from '../../etcd/messages.ts';
@@ -52,14 +55,16 @@ export interface Leader {
 export class ComparedServers implements ClusterListener {
   cluster!: Cluster;
   startedMs = 0;
-  /** In the order of their terms. */
+  /** All leaders so far, in the order of their terms. */
   readonly leaders: Leader[] = [];
   readonly #gateways = new Map<ProcessId, number>();
   readonly #connections = new Map<ProcessId, Map<number, EtcdClient>>();
   readonly #crashes: ProcessId[] = [];
   #trouble: string | undefined;
 
-  /** Starts them with empty disks, and leaves nothing behind. */
+  /**
+   * Starts three servers with empty disks, calls `use` once they have a leader, and then removes them with their files.
+   */
   static async during<T>(
     make: ServersMaker,
     hasCuts: boolean,
@@ -100,14 +105,16 @@ export class ComparedServers implements ClusterListener {
     this.#trouble ??= sentence;
   }
 
-  /** Resolves when they're gone. */
+  /** Kills servers, and resolves when their processes are gone. */
   async kill(ids: readonly ProcessId[]): Promise<void> {
     const before = this.#crashes.length;
     for (const id of ids) this.cluster.kill(id);
     await this.until('a kill', () => ids.every((id) => this.#crashes.includes(id, before)));
   }
 
-  /** Sends one request to a server. After an error, its outcome is unknown. */
+  /**
+   * Sends one request to a server. After any error, it resolves with undefined, and the request's outcome is unknown.
+   */
   async ask<N extends Name>(id: ProcessId, name: N, question: GrpcRequest<N>, connection = 0) {
     const gateway = this.#gatewayOf(id);
     if (gateway === undefined) return undefined;
@@ -126,7 +133,7 @@ export class ComparedServers implements ClusterListener {
 
   readonly isUp = (id: ProcessId): boolean => this.#gatewayOf(id) !== undefined;
 
-  /** Waits until there's something to find. @throws Stuck */
+  /** Polls `find` until it has a result. `what` names that for the error. @throws Stuck */
   async until<T>(what: string, find: () => T | false | undefined): Promise<T> {
     for (const endMs = machineMs() + TIMEOUT_S * 1_000; machineMs() < endMs; await sleep(LOOK_MS)) {
       if (this.#trouble !== undefined) throw new Stuck(this.#trouble);
@@ -146,7 +153,7 @@ export class ComparedServers implements ClusterListener {
   }
 }
 
-/** Enough for a very busy machine. */
+/** How long `until` waits, which is enough for a very busy machine. */
 const TIMEOUT_S = 30;
-/** No figure depends on it, because events carry their own time. */
+/** How often `until` polls. No figure depends on that, because events carry their own time. */
 const LOOK_MS = 5;

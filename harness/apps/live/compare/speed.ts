@@ -1,3 +1,4 @@
+// Measures the throughput and latency of writes, for `npm run etcd -- --compare`.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { IDS } from '../real/etcd.ts';
 import { machineMs } from '../node-event.ts';

@@ -1,3 +1,5 @@
+// Checks the history of `npm run etcd -- --compare` for linearizability, with each key as a compare-and-set register.
+// It counts the violations as lost writes or stale reads, and shortens the evidence for the report.
 import type { Operation } from '../../../engine/linearizability/history.ts';
 import {
   type Linearizability,
@@ -6,20 +8,24 @@ import {
 import { casRegister } from '../../../engine/linearizability/models.ts';
 import { isWrong } from '../../../engine/linearizability/witness.ts';
 
+/** A violation: the operation that no order explains (`blocked`), and the operations that show it (`witness`). */
 export type Wrong = Extract<Linearizability, { verdict: 'no' }>;
 
 export interface LiveVerdict {
   readonly verdict: Linearizability['verdict'];
   /** Keys whose last read has no explanation. */
   readonly lost: readonly Wrong[];
-  /** Other answers that have none: reads, and the reads in compare-and-sets. */
+  /** The other answers without an explanation: reads, and the reads in compare-and-sets. */
   readonly stale: readonly Wrong[];
 }
 
 /** The client that reads every key at the end. */
 export const LAST_READER = 'last';
 
-/** Checks each key for linearizability. After a "no", it takes that answer out and checks again, to count them. */
+/**
+ * Checks each key for linearizability. To count the violations, it makes each unexplained operation pending, and checks
+ * again.
+ */
 export function verdictOn(history: readonly Operation[]): LiveVerdict {
   const byKey = new Map<string | undefined, Operation[]>(history.map(({ key }) => [key, []]));
   for (const operation of history) byKey.get(operation.key)?.push(operation);
@@ -27,7 +33,7 @@ export function verdictOn(history: readonly Operation[]): LiveVerdict {
   let isDecided = true;
   for (const operations of byKey.values()) {
     for (;;) {
-      const answer = linearizable(thatMatter(operations), casRegister);
+      const answer = linearizable(relevantOperations(operations), casRegister);
       if (answer.verdict === 'not decided') isDecided = false;
       if (answer.verdict !== 'no') break;
       wrong.push(answer);
@@ -44,7 +50,10 @@ export function verdictOn(history: readonly Operation[]): LiveVerdict {
   };
 }
 
-/** The checker keeps every change in a witness. One whose value nothing there has seen can go, if the rest stays wrong. */
+/**
+ * Shortens a violation's witness, in which the checker keeps every change. A change can go if no operation there has
+ * seen its value, and if the rest still isn't linearizable.
+ */
 export function shortened({ witness, ...wrong }: Wrong): Wrong {
   let kept = witness;
   for (const change of witness.toReversed()) {
@@ -56,10 +65,11 @@ export function shortened({ witness, ...wrong }: Wrong): Wrong {
 }
 
 /**
- * Each pending change doubles the checker's work. One whose value was never seen explains nothing, because a failed
- * compare-and-set names the value that it found. So it may as well not have happened.
+ * Drops the pending operations that can't matter, because each pending change doubles the checker's work. A change
+ * whose value was never seen explains nothing, since a failed compare-and-set names the value that it found. So it may
+ * as well not have happened.
  */
-function thatMatter(operations: readonly Operation[]): readonly Operation[] {
+function relevantOperations(operations: readonly Operation[]): readonly Operation[] {
   const seen = seenIn(operations);
   return operations.filter(
     (each) => each.respondedAt !== undefined || (each.op !== 'read' && seen.has(written(each))),

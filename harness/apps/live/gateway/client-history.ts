@@ -1,3 +1,7 @@
+// Finds stale reads among the requests that people send to a live cluster with curl. It runs in the command, collects
+// the requests that the servers report (see client-request.ts), and checks each key for linearizability. For a wrong
+// read, it writes a few sentences that name the newer value and the likely cause, such as a partition. A "quick" read
+// is one with `?quick`, which a server answers from its memory, without the log.
 import type { Operation } from '../../../engine/linearizability/history.ts';
 import { linearizable } from '../../../engine/linearizability/linearizability.ts';
 import { register } from '../../../engine/linearizability/models.ts';
@@ -10,7 +14,7 @@ interface Request extends RequestEvent {
   readonly server: ProcessId;
   readonly at: number;
   answer?: ResponseEvent & { readonly at: number };
-  /** Such a read is left out from then on, so that the next one is found. */
+  /** Set for a read that was found wrong. It's left out of later checks, so that the next wrong read can be found. */
   isWrong?: boolean;
 }
 
@@ -18,14 +22,14 @@ interface Request extends RequestEvent {
 export interface WrongRead {
   readonly at: number;
   readonly story: string;
-  /** If it skipped the log, the log isn't to blame. */
+  /** Whether quick reads were needed to show it. Those skip the log, so the log isn't to blame. */
   readonly isQuick: boolean;
-  /** The same for reads that get the same old value from the same server. */
+  /** A key that's equal for reads that get the same old value from the same server, so that repeats can be skipped. */
   readonly kind: string;
 }
 
 /** An event that can explain why a server is behind. */
-interface Turn {
+interface ServerIncident {
   readonly server: ProcessId;
   readonly at: number;
   readonly what: 'cut' | 'heal' | 'restart' | { readonly leads: number };
@@ -40,11 +44,11 @@ export class ClientHistory {
   readonly #byId = new Map<string, Request>();
   /** Keys with answers that aren't judged yet, and the time of the last one. */
   readonly #unjudged = new Map<string, number>();
-  readonly #turns: Turn[] = [];
+  readonly #incidents: ServerIncident[] = [];
   readonly #wrong: WrongRead[] = [];
   #reportedCount = 0;
   #beganMs: number | undefined;
-  /** From when on others may have changed keys. */
+  /** When the first client of etcd connected. From then on, keys may change without a recorded write. */
   #sharedMs = Infinity;
   #isFull = false;
   #isUndecided = false;
@@ -52,17 +56,17 @@ export class ClientHistory {
   /** Records an event. Returns its gateway event, if it has one. */
   happened({ kind, process: server, at, data }: NodeEvent): GatewayEvent | undefined {
     this.#beganMs ??= at;
-    if (kind === 'restart') this.#turns.push({ server, at, what: kind });
+    if (kind === 'restart') this.#incidents.push({ server, at, what: kind });
     if (kind === 'cut' || kind === 'heal') {
       const { links } = data as { readonly links: readonly (readonly [ProcessId])[] };
-      this.#turns.push({ server: links[0]?.[0] ?? '', at, what: kind });
+      this.#incidents.push({ server: links[0]?.[0] ?? '', at, what: kind });
     }
     if (kind !== 'note') return undefined;
     const { about } = data as {
       readonly about?: { atGateway?: GatewayEvent; leads?: number } | null;
     };
     const { atGateway, leads } = about ?? {};
-    if (leads !== undefined) this.#turns.push({ server, at, what: { leads } });
+    if (leads !== undefined) this.#incidents.push({ server, at, what: { leads } });
     if (atGateway !== undefined) this.#add(atGateway, server, at);
     return atGateway;
   }
@@ -85,7 +89,10 @@ export class ClientHistory {
     if (request.op !== 'write') this.#unjudged.set(request.key, at);
   }
 
-  /** The wrong reads that are new. Answers after `untilMs` wait, because reports of writes may be on their way. */
+  /**
+   * Returns the wrong reads that were found since the last call. Answers after `untilMs` aren't judged yet, because
+   * reports of writes may still be on their way.
+   */
   news(untilMs: number): readonly WrongRead[] {
     this.#judge(untilMs);
     const fresh = this.#wrong.slice(this.#reportedCount);
@@ -142,7 +149,10 @@ export class ClientHistory {
     }
   }
 
-  /** Each request is a client of its own, because nobody knows which ones came from the same terminal. */
+  /**
+   * Converts requests into the checker's operations. Each request is a client of its own, because nobody knows which
+   * ones came from the same terminal.
+   */
   #historyOf(requests: readonly Request[], untilMs: number): readonly Operation[] {
     const isCurrent = this.#sharedMs === Infinity ? undefined : currentAmong(requests);
     return requests.map((request, nth): Operation => {
@@ -174,15 +184,16 @@ export class ClientHistory {
     return { at, story: `${story} ${this.#why(read)}`.trim(), kind: `${server} ${key} ${value}` };
   }
 
+  /** A sentence on why the server of a wrong read was behind. It's empty if there's no known reason. */
   #why({ server, op, answer }: Request): string {
     const { at = 0, term = 0 } = answer ?? {};
-    const turns = this.#turns.filter((turn) => turn.server === server && turn.at <= at);
-    const link = turns.findLast(({ what }) => what === 'cut' || what === 'heal');
+    const incidents = this.#incidents.filter((each) => each.server === server && each.at <= at);
+    const link = incidents.findLast(({ what }) => what === 'cut' || what === 'heal');
     if (link?.what === 'cut') {
       return `${server} was cut off from the other servers ${this.#when(link.at)}.`;
     }
     if (op !== 'quick read') return '';
-    const last = turns.at(-1);
+    const last = incidents.at(-1);
     if (typeof last?.what === 'object' && last.what.leads > term) {
       return `${server} won term ${last.what.leads} ${this.#when(last.at)}, and can't commit old entries before one of its own.`;
     }
@@ -191,7 +202,7 @@ export class ClientHistory {
       : `${server} hadn't applied that write yet.`;
   }
 
-  /** As in the margin of the screen. */
+  /** Formats a time as in the margin of the screen: in seconds since the first event. */
   #when(at: number): string {
     return `at ${((at - (this.#beganMs ?? at)) / 1_000).toFixed(2)} s`;
   }
@@ -235,7 +246,7 @@ function describeKeyValue(key: string, value: string | null): string {
 
 export const NOT_YOUR_LOG =
   '?quick skips the log, so no log can prevent that. Exercise 14 has the remedy.';
-/** In characters. */
+/** How many characters of a value a sentence shows. */
 const MAX_SHOWN = 30;
-/** Each new answer is judged with all earlier ones of its key, while the screen waits. */
+/** The history's limit, because each answer is judged with all earlier ones of its key, while the screen waits. */
 const MAX_REQUESTS = 10_000;

@@ -1,3 +1,5 @@
+// Runs in each server of a live cluster, and reports the requests that curl sends to its gateway, with their answers.
+// The command collects those reports in a history that it checks for stale reads (client-history.ts).
 import type { OwnEtcd } from '../../etcd/own-etcd.ts';
 import { show } from '../../../engine/simulator/show.ts';
 import type { KeyValueService } from './gateway.ts';
@@ -8,7 +10,7 @@ export type GatewayEvent = RequestEvent | ResponseEvent | { readonly step: 'etcd
 
 export interface RequestEvent {
   readonly step: 'asked';
-  /** Tells it from other requests at this server. */
+  /** Tells this request from the others at the same server. */
   readonly id: number;
   readonly op: 'read' | 'quick read' | 'write';
   readonly key: string;
@@ -25,7 +27,7 @@ export interface ResponseEvent {
   readonly term: number;
 }
 
-/** Resolves once a kill can't take the note away. */
+/** Reports a note to the command. Resolves once a kill can no longer lose it. */
 type RecordNote = (
   at: number,
   note: { text: string; about: { atGateway: GatewayEvent } },
@@ -70,5 +72,8 @@ export function witnessed(
   };
 }
 
-/** In characters. It's more than curl may write, but clients of etcd can store a megabyte. */
+/**
+ * How many characters of a read value are reported. It's more than curl may write, but clients of etcd can store a
+ * megabyte.
+ */
 const LONGEST = 1_001;

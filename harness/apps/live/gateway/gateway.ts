@@ -1,3 +1,5 @@
+// Lets real clients reach a server of a live cluster. One TCP port serves two protocols, which are told apart by a
+// connection's first bytes: HTTP/2 goes to our etcd's gRPC server, and anything else is plain HTTP for curl.
 import {
   createServer as createHttpServer,
   type IncomingMessage,
@@ -12,7 +14,7 @@ import { listen } from '../../../workspace/system/localhost.ts';
 /** The store that the gateway serves. */
 export type KeyValueService = Pick<OwnEtcd, 'connect' | 'get' | 'put' | 'close'>;
 
-/** From a store that doesn't pass requests on to the leader. */
+/** Thrown by a store that doesn't pass requests on to the leader. The gateway answers with a redirect, if it can. */
 export class NotLeader extends Error {
   /** Where to ask instead, if that's known. */
   readonly location: string | undefined;
@@ -68,7 +70,7 @@ export class Gateway {
     });
   }
 
-  /** Opens it at a port, or at any other if that one is taken by now. */
+  /** Opens a gateway at a port, or at any other if that one is taken by now. */
   static async open(port: number): Promise<Gateway> {
     const gateway = new Gateway();
     await listen(gateway.#server, port).catch(() => listen(gateway.#server));
@@ -120,9 +122,9 @@ function say(response: ServerResponse, status: number, text: string): void {
   response.writeHead(status, { 'content-type': 'text/plain; charset=utf-8' }).end(`${text}\n`);
 }
 
-/** In characters. */
+/** The longest key for curl, in characters. */
 const MAX_KEY = 100;
-/** In bytes. */
+/** The largest value for curl, in bytes. */
 const MAX_VALUE = 1_000;
 const LONG_KEY = `A key can have at most ${MAX_KEY} characters.`;
 const OPTION = 'The only option is ?quick, and only for reads, such as /sky?quick.';
@@ -134,7 +136,7 @@ const NO_ANSWER =
 const NO_LEADER = 'This server knows no leader. Nothing was written, so try again.';
 const DOUBT =
   'This server reaches no majority, so your write may be lost, or done later. Read it to find out.';
-/** For a request to arrive. */
+/** How long a plain HTTP request may take to arrive. */
 const TIMEOUT_MS = 2_000;
 /** How every connection with HTTP/2 begins. */
 const HTTP_2 = 'PRI * HTTP/2';

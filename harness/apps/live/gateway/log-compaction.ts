@@ -1,3 +1,7 @@
+// Keeps the log of `npm run etcd` from growing for ever, although the attendee's code knows nothing of snapshots. Logs
+// are numbered, and each message names its sender's log. This file saves the snapshot between two logs, and handles
+// messages from another log: a server that's ahead says 'i am further', the other answers 'i am behind', and then gets
+// the snapshot.
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { deserialize, serialize } from 'node:v8';
@@ -9,7 +13,7 @@ import { removeFile, syncFolder } from '../../../base/platform/files.js';
 
 /** The snapshot from which a log starts. It's saved in V8's format: JSON would spell a zero byte with six characters. */
 export interface Beginning {
-  /** From 1. */
+  /** The number of the log, counted from 1. */
   readonly log: number;
   readonly snapshot: EtcdSnapshot;
   /** The term in which this server begins. */
@@ -42,7 +46,7 @@ export class LogCompaction {
     return `${this.#path}.snapshot`;
   }
 
-  /** Where the log began that it was in before the restart. */
+  /** After a restart, loads the snapshot from which this server's current log began. The first log has none. */
   load(): Beginning | undefined {
     if (!existsSync(this.#file)) return undefined;
     const beginning = deserialize(readFileSync(this.#file)) as Beginning;
@@ -50,7 +54,10 @@ export class LogCompaction {
     return beginning;
   }
 
-  /** The snapshot is safe on disk before the old journal goes. @throws what the file system says */
+  /**
+   * Switches to another log. The snapshot is safe on disk before the old journal goes.
+   * @throws what the file system says
+   */
   begin(beginning: Beginning): void {
     writeAtomically(this.#file, serialize(beginning), { flush: true });
     syncFolder(dirname(this.#file));
@@ -58,7 +65,7 @@ export class LogCompaction {
     this.number = beginning.log;
   }
 
-  /** Handles a message from another log, or about compaction. @returns the snapshot, if that's what it has sent */
+  /** Handles a message from another log, or about compaction. Returns the snapshot, if the message has a newer one. */
   hear(
     from: ProcessId,
     log: number,
@@ -67,13 +74,14 @@ export class LogCompaction {
     if (log > this.number && about?.kind === 'snapshot')
       return (deserialize(about.bytes) as Beginning).snapshot;
     // Messages of the old log are still on their way when it ends. So only a server that asks gets a snapshot.
-    if (log > this.number) this.#seldom(from, 'i am behind');
+    if (log > this.number) this.#sendThrottled(from, 'i am behind');
     if (log < this.number)
-      this.#seldom(from, about?.kind === 'i am behind' ? 'snapshot' : 'i am further');
+      this.#sendThrottled(from, about?.kind === 'i am behind' ? 'snapshot' : 'i am further');
     return undefined;
   }
 
-  #seldom(to: ProcessId, kind: CompactionMessage['kind']): void {
+  /** Sends a message about compaction, unless the same one went to that server a moment ago. */
+  #sendThrottled(to: ProcessId, kind: CompactionMessage['kind']): void {
     const name = `${to} ${kind} ${this.number}`;
     const pauseMs = kind === 'snapshot' ? SNAPSHOT_PAUSE_MS : PAUSE_MS;
     if (machineMs() - (this.#toldMs.get(name) ?? -Infinity) < pauseMs) return;
@@ -84,6 +92,6 @@ export class LogCompaction {
 }
 
 const PAUSE_MS = 50;
-/** Long enough to send and to save a large one. */
+/** The least time between two snapshots for one server: long enough to send and to save a large one. */
 const SNAPSHOT_PAUSE_MS = 1_000;
 const MAX_REMEMBERED = 100;

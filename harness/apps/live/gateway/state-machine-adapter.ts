@@ -1,3 +1,6 @@
+// Joins our etcd (../../etcd/) to the attendee's replicated log, within one server process. etcd's proposals become
+// messages to the attendee's code, as if from a client, and the entries that the code notes as applied are fed to
+// etcd's state machine. When the log is full, the adapter takes a snapshot and restarts the code with an empty log.
 import { join } from 'node:path';
 import { OwnEtcd, type EtcdSnapshot } from '../../etcd/own-etcd.ts';
 import type { Applied, GatewayProtocol } from '../../../engine/contracts/live.ts';
@@ -11,11 +14,11 @@ import { witnessed } from './client-request.ts';
 
 /** The participant that runs the attendee's code. */
 export interface AttemptParticipant {
-  /** A key for an event. */
+  /** Makes a unique key for an event. */
   name(): string;
-  /** To itself, or over the transport. */
+  /** Delivers a message, directly if it's for this process, and otherwise over the transport. */
   pass(to: ProcessId, sent: LiveMessage): void;
-  /** The attendee's code begins again with this on its disk, and knows nothing of the old log. */
+  /** Restarts the attendee's code with these contents on its disk, so that it knows nothing of the old log. */
   beginLog(disk: Disk, text: string): void;
   startTimer(timer: string, ms: number): void;
   /** Reads from the disk of the attendee's code. */
@@ -36,13 +39,14 @@ export class StateMachineAdapter {
   readonly #protocol: GatewayProtocol;
   readonly #server: AttemptParticipant;
   readonly #etcd: OwnEtcd;
+  /** Whether this server starts the first election of a new cluster early. */
   readonly #hurries: boolean;
   /** The last term that this server led. */
   #ledTerm = 0;
-  /** The last log whose last entry it has applied. */
+  /** The number of the latest log that this server has applied to its end. */
   #endedLog = 0;
   #isJudged: boolean;
-  /** The characters that it has applied within a second. */
+  /** The characters of the entries that were applied in the current second. */
   #traffic = { sinceMs: 0, size: 0 };
 
   constructor(
@@ -84,7 +88,7 @@ export class StateMachineAdapter {
     if (this.#hurries) this.#server.startTimer(this.#protocol.electionTimer, FIRST_MS);
   }
 
-  /** Where each server's gateway is. */
+  /** Tells etcd the port of each server's gateway, for its list of members. */
   knows(gateways: Readonly<Record<ProcessId, number>>): void {
     this.#etcd.members = Object.entries(gateways).map(([name, port]) => ({
       name,
@@ -92,7 +96,10 @@ export class StateMachineAdapter {
     }));
   }
 
-  /** Takes a message that isn't for the attendee's code, because it isn't about this log. */
+  /**
+   * Sees each incoming message first. Returns true if the attendee's code mustn't get it, because it's from another log
+   * or about compaction.
+   */
   takes({ from, by = from, log = this.compaction.number, aboutCompaction }: LiveMessage): boolean {
     if (by !== this.#role.id) this.#etcd.heard();
     if (log === this.compaction.number && aboutCompaction === undefined) return false;
@@ -121,7 +128,7 @@ export class StateMachineAdapter {
   }
 
   #countTraffic({ command }: Applied): void {
-    // After a restart, it applies the whole log at once.
+    // After a restart, a server applies the whole log at once, which is no sign of heavy traffic.
     if (!this.#isJudged || this.#role.life > 0) return;
     const now = machineMs();
     if (now - this.#traffic.sinceMs > 1_000) this.#traffic = { sinceMs: now, size: 0 };
@@ -129,6 +136,7 @@ export class StateMachineAdapter {
     if (this.#traffic.size > HEAVY) this.#endJudging('heavy traffic');
   }
 
+  /** Tells the command to end the recording, because reporting every event would slow this server down. */
   #endJudging(text: string): void {
     if (!this.#isJudged) return;
     this.#isJudged = false;
@@ -143,7 +151,7 @@ export class StateMachineAdapter {
     // Another server's snapshot came first.
     if (log !== this.compaction.number) return;
     this.#beginLog(log + 1, this.#etcd.save());
-    // Otherwise everybody would wait for a timeout.
+    // The old leader starts the new log's election at once. Otherwise everybody would wait for a timeout.
     if (this.#ledTerm === last.term)
       this.#server.startTimer(this.#protocol.electionTimer, HURRY_MS);
   }
@@ -158,7 +166,7 @@ export class StateMachineAdapter {
     this.#etcd.resume(snapshot);
   }
 
-  /** The server's current term. It's on its disk, where an empty disk has it. */
+  /** The server's current term. It's read from the place on its disk in which `emptyDisk` puts a term. */
   get #term(): number {
     return highestTerm(this.#protocol.emptyDisk(MARKER_TERM), (key) => this.#server.read(key));
   }
@@ -184,15 +192,24 @@ export function firstRequestOf({ id, life }: ParticipantConfig, ids: readonly Pr
 
 /** Shows where an empty disk has its term, because nothing else on it has this value. */
 const MARKER_TERM = 987_654;
-/** In characters. Reports of larger entries would hold up the heartbeats, which wait for them. */
+/**
+ * An entry with more characters ends the recording, because its reports would hold up the heartbeats, which wait for
+ * them.
+ */
 const LARGE = 100_000;
-/** In characters a second, for the same reason. Each is in a dozen reports, and a recorded server syncs its disk in each step. */
+/**
+ * More applied characters a second also end the recording. Each is in a dozen reports, and a recorded server syncs its
+ * disk in each step.
+ */
 const HEAVY = 200_000;
 /** The most that a server can propose between two restarts. */
 const MAX_ENTRIES = 1e9;
-/** For its last messages of the old log to leave. */
+/** How long a server waits before its snapshot, so that its last messages of the old log can leave. */
 const LEAVING_MS = 1;
-/** For the others to begin the new log. If they are still saving, they read its request afterwards. */
+/**
+ * The old leader's election timeout in a new log, which gives the others time to begin it. If they're still saving,
+ * they read its request afterwards.
+ */
 const HURRY_MS = 5;
-/** For the others to begin. */
+/** The first server's election timeout in a new cluster, which gives the others time to start. */
 const FIRST_MS = 20;

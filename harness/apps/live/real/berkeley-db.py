@@ -1,6 +1,7 @@
 """One site of a replicated Berkeley DB. It sells seats, and says what happens in lines of JSON.
 
-Its input says `cut` and `heal`. When that closes, it ends.
+berkeley-db.ts starts this program for `npm run live 08 berkeley-db`, and reads those lines as events. It sends the
+lines `cut` and `heal` to stdin, which begin and end a network partition. When stdin closes, the program ends.
 """
 import ctypes, json, os, queue, signal, socket, struct, sys, threading, time
 from bsddb3 import db

@@ -1,3 +1,6 @@
+// `npm run live 08 berkeley-db` shows the CAP trade-off in a real database. Two clusters of two sites each sell seats
+// side by side, and differ in one setting: whether a site may elect itself without the other. Under a partition, that
+// decides whether a site stops selling, or sells seats twice. Each site is a process of berkeley-db.py.
 import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -107,7 +110,7 @@ export class BerkeleyDbCluster extends LiveCluster {
       return this.listener.happened({ ...(JSON.parse(line) as NodeEvent), process: id });
     }
     const [, text] = LOGGED.exec(line) ?? [];
-    // It asks for votes again and again.
+    // A site asks for votes again and again, so repeats are dropped.
     if (text === undefined || text === this.#logged.get(id)) return;
     this.#logged.set(id, text);
     this.report(id, 'log', { text });
@@ -120,7 +123,10 @@ export class BerkeleyDbCluster extends LiveCluster {
   }
 }
 
-/** Debian's package is for Debian's own Python, which needn't be the first one. */
+/**
+ * Finds a Python that has Berkeley DB's module. Debian's package is for Debian's own Python, which needn't be the first
+ * on the path.
+ */
 export function pythonWithBerkeleyDb(): string | undefined {
   if (process.platform !== 'linux') return undefined;
   return ['/usr/bin/python3', 'python3'].find(

@@ -1,3 +1,6 @@
+// Runs real etcd servers as a live cluster, so that the same faults can hit them and the attendee's code. The servers
+// reach each other through partition-proxy.js, which can cut their links, and their log lines are translated into the
+// events that our own participants report (etcd-log.ts).
 import type { ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { Worker } from 'node:worker_threads';
@@ -59,7 +62,7 @@ export class EtcdCluster extends LiveCluster {
     super.heal();
   }
 
-  /** The port for its clients, while it serves them. */
+  /** A server's port for clients, while it serves them. */
   gatewayOf(id: ProcessId): number | undefined {
     return this.#ports[`client ${id}`];
   }
@@ -102,7 +105,7 @@ export class EtcdCluster extends LiveCluster {
       this.applyCuts();
     }
     const at = machineMs() - (Date.now() - atMs);
-    if (TOLD.test(text)) this.#write(text, id, at);
+    if (ELECTION_LINES.test(text)) this.#write(text, id, at);
     const meaning = meaningOf(text);
     if (meaning !== undefined) this.listener.happened({ ...meaning, process: id, at });
   }
@@ -126,8 +129,8 @@ interface Opened {
   readonly clients: number;
 }
 
-/** Elections, in etcd's words. */
-const TOLD = /^newRaft|^[\da-f]+ (became|is starting|stepped)| cast MsgVote /;
+/** Matches the lines of etcd's log that are about elections, which are the ones that are kept. */
+const ELECTION_LINES = /^newRaft|^[\da-f]+ (became|is starting|stepped)| cast MsgVote /;
 /** etcd waits for a random time from one to two of these: 150 to 300 ms, as in exercise 06. */
 const ELECTION_MS = 150;
 /** The exercise's is 50, but etcd wants five of them in an election timeout. */

@@ -1,3 +1,5 @@
+// Translates the real etcd's log into events of a live cluster. It also has the text format in which a run's log is
+// saved with its faults, which etcd-cluster.ts writes and recorded-etcd.ts plays back.
 import type { ProcessId } from '../../../engine/simulator/process.ts';
 import type { NodeEvent } from '../node-event.ts';
 
@@ -21,10 +23,12 @@ export function meaningOf(text: string): Pick<NodeEvent, 'kind' | 'data'> | unde
   return { kind: 'note', data: { text: `leads term ${term}`, about: { leads: Number(term) } } };
 }
 
+/** Formats an entry as one line of the saved log. */
 export function written({ at, id, text }: EtcdLogEntry): string {
   return `${String(Math.round(at)).padStart(6)} ${id === undefined ? '' : `${id}: `}${text}\n`;
 }
 
+/** Parses a saved log. */
 export function read(log: string): readonly EtcdLogEntry[] {
   return [...log.matchAll(/^ *(\d+) (?:(\w+): )?(.*)$/gm)].map(([, at, id, text = '']) => ({
     at: Number(at),

@@ -7,7 +7,7 @@ export interface EtcdLogLine {
   /** In ms since 1970. */
   readonly atMs: number;
   readonly text: string;
-  /** Whom it serves from now on, and at which port. Most lines say nothing about that. */
+  /** Set if the line announces a port, with whom the server serves there: 'peer' or 'client'. */
   readonly serves: { readonly whom: string; readonly port: number } | undefined;
 }
 
@@ -41,6 +41,6 @@ export function startEtcd(
   return child;
 }
 
-/** The time and the text, and the port if it names one. */
+/** Extracts the time and the text from one of etcd's JSON log lines, and the port if it names one. */
 const LINE = /"ts":"(.*?)".*"msg":"(.*?)"(?:.*"address":".*:(\d+)")?/;
 const SERVES = /^serving (peer|client) traffic/;

@@ -1,3 +1,5 @@
+// Puts the real etcd next to the attendee's cluster in `npm run live`, so that the same faults hit both, and their
+// elections can be compared. If etcd isn't installed, a recorded run takes its place.
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import type { ProcessId } from '../../../engine/simulator/process.ts';
@@ -35,14 +37,17 @@ export function etcdSide(reaper: Reaper, version: string | undefined): NamedClus
   };
 }
 
-/** Undefined if it isn't installed. Versions before 3.4 don't count, because they don't know some of our options. */
+/**
+ * The version of the installed etcd, or undefined. Versions before 3.4 don't count, because they don't know some of our
+ * options.
+ */
 export function etcdVersion(): string | undefined {
   const { stdout } = spawnSync('etcd', ['--version'], { encoding: 'utf8', windowsHide: true });
   const [, version, minor] = /^etcd Version: (3\.(\d+)\S*)/m.exec(stdout ?? '') ?? [];
   return Number(minor) >= 4 ? version : undefined;
 }
 
-/** Says what to try, and whether it's really the real one. */
+/** The lines that introduce the run: what to try, and whether etcd is a recording or an untried version. */
 export function introduceEtcd({ id }: Exercise, version: string | undefined): string {
   const lines = [`What to try: ${join('exercises', id, 'etcd.md')}`];
   if (version === undefined) {
@@ -60,7 +65,7 @@ export function howToInstall(): string {
   return INSTALL[process.platform] ?? INSTALL.linux;
 }
 
-/** As in the exercise. */
+/** The servers' names, which are the same as in the exercise. */
 export const IDS = ['s1', 's2', 's3'];
 const TRIED = ['3.4', '3.5'];
 const INSTALL: Readonly<Partial<Record<NodeJS.Platform, string>>> & { readonly linux: string } = {

@@ -28,7 +28,7 @@ parentPort?.on('message', (told) => {
 /** @param {(socket: import('node:net').Socket, head: Buffer) => void} begins */
 async function listening(begins) {
   const server = createServer({ noDelay: true }, (socket) => {
-    // It closes then, and that's all anybody has to know.
+    // The socket closes after an error, and that's all anybody has to know.
     socket.on('error', () => {});
     socket.once('data', (head) => begins(socket, /** @type {Buffer} */ (head)));
   });
@@ -41,7 +41,7 @@ function proxy(
   /** @type {Buffer} */ head,
   /** @type {string} */ to,
 ) {
-  // A server says where the others reach it.
+  // etcd's header names the port at which the others reach the sender, which tells us who that is.
   const [, port] = /^X-PeerURLs: .*:(\d+)/im.exec(head.toString('latin1')) ?? [];
   const link = { from: ids.find((id) => proxies[id] === Number(port)), to, socket };
   if (isCut(link)) return void socket.destroy();
@@ -50,7 +50,10 @@ function proxy(
   pass(socket, head, ports[`peer ${to}`]);
 }
 
-/** Some requests don't say who sends them, and votes may follow on the same connection. */
+/**
+ * Whether a partition blocks a connection. An unknown sender is blocked by any partition, because some requests don't
+ * say who sends them, and votes may follow on the same connection.
+ */
 function isCut(/** @type {{ from: string | undefined, to: string }} */ { from, to }) {
   return cutOff.length > 0 && (from === undefined || cutOff.includes(from) || cutOff.includes(to));
 }

@@ -8,55 +8,59 @@ import { machineMs } from '../node-event.ts';
 import type { Reaper } from '../reaper.ts';
 
 /**
- * A recorded run of etcd, for machines without it. Press the keys of that run to see what happened then. To record
- * another one, play it, and copy `.kata/etcd.log`.
+ * Plays back a recorded run of the real etcd in `npm run live`, for machines that don't have it. The recording is a log
+ * of faults, each followed by what the servers logged. If somebody injects the fault that comes next, those lines are
+ * replayed at their old pace. For any other fault, the screen says which key to press. To record another run, play it
+ * with the real etcd, and copy `.kata/etcd.log`.
  */
 export class RecordedEtcd extends LiveCluster {
   static readonly version = '3.4.23';
-  #left: readonly EtcdLogEntry[];
-  /** What the log said after the last key, and nobody has heard yet. */
+  #remaining: readonly EtcdLogEntry[];
+  /** The log entries that follow the last fault, and haven't been replayed yet. */
   readonly #due = new Set<EtcdLogEntry>();
-  /** What was due when somebody pressed another key. It's said only once. */
+  /** The fault that came next when somebody last pressed a wrong key, so that each hint is only given once. */
   #refused: EtcdLogEntry | undefined | null = null;
 
   constructor(ids: readonly ProcessId[], reaper: Reaper, listener: ClusterListener) {
     super(ids, reaper, listener);
     const log = readFileSync(new URL('etcd-3.4.23.txt', import.meta.url), 'utf8');
-    this.#left = read(log);
-    // It's where the real one would be.
+    this.#remaining = read(log);
+    // Saves the log where that of a real run would be.
     remember('etcd.log', log);
   }
 
   override start(): void {
-    this.#goOn('start');
+    this.#playIfNext('start');
   }
 
   override kill(id: ProcessId): void {
-    const pid = this.#goOn(`kill ${id}`);
+    const pid = this.#playIfNext(`kill ${id}`);
     if (pid !== undefined) this.report(id, 'crash', { pid, killed: true });
   }
 
   override pause(): void {
-    this.#goOn('pause');
+    this.#playIfNext('pause');
   }
 
   override cut(id: ProcessId): void {
-    if (this.#goOn(`cut ${id}`) !== undefined) super.cut(id);
+    if (this.#playIfNext(`cut ${id}`) !== undefined) super.cut(id);
   }
 
   override heal(): void {
-    if (this.#goOn('heal') !== undefined) super.heal();
+    if (this.#playIfNext('heal') !== undefined) super.heal();
   }
 
-  /** If this is what somebody did next, plays how it went. Returns the rest of that line. */
-  #goOn(done: string): string | undefined {
-    const [next, ...rest] = this.#left;
+  /**
+   * If `done` is the recording's next fault, replays what followed it, and returns the rest of its line, such as a pid.
+   */
+  #playIfNext(done: string): string | undefined {
+    const [next, ...rest] = this.#remaining;
     if (next?.text.startsWith(done) !== true) return this.#refuse(next, rest[0]);
-    // Somebody may be quicker than last time.
+    // Somebody may be quicker than in the recording, so the previous fault's entries are reported first.
     for (const entry of this.#due) this.#hear(entry);
     const end = rest.findIndex(({ id }) => id === undefined);
     const answers = end < 0 ? rest : rest.slice(0, end);
-    this.#left = rest.slice(answers.length);
+    this.#remaining = rest.slice(answers.length);
     for (const entry of answers) {
       this.#due.add(entry);
       setTimeout(() => this.#hear(entry), entry.at - next.at).unref();

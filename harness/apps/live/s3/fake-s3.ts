@@ -5,7 +5,11 @@ import { buffer } from 'node:stream/consumers';
 import { listen, urlOf } from '../../../workspace/system/localhost.ts';
 import { removeFile } from '../../../base/platform/files.js';
 
-/** Starts a server that answers as S3 does, and sometimes says 409. It keeps one object in a file. */
+/**
+ * Starts a local stand-in for Amazon S3, so that `npm run live 09` needs no account. It keeps one object in a file, and
+ * supports conditional writes with `If-Match` and `If-None-Match`. Like S3 under contention, it refuses some writes
+ * with 409. Resolves with the object's URL.
+ */
 export async function startFakeS3(
   file: string,
   conflictPercent = CONFLICT_PERCENT,

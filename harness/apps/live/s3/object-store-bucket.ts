@@ -1,9 +1,11 @@
+// Reads the addresses and error responses of S3, for object-store.ts. When somebody runs `npm run live 09` against
+// their own bucket, these functions find its region, and turn a refusal into advice on what to change.
 import type { ObjectAnswer, ObjectRequest } from '../../../engine/contracts/live.ts';
 
 /** An answer, with the headers that explain a refusal. */
 export interface Heard extends ObjectAnswer {
   readonly date?: string | null;
-  /** The one that the bucket is in. */
+  /** The region that the bucket is in. */
   readonly region?: string | null;
 }
 
@@ -55,7 +57,7 @@ export function refusal(url: URL, method: ObjectRequest['method'], answer: Heard
   return reasons[code] ?? `${host} refuses a ${method}: ${code}.`;
 }
 
-/** Whether it may work later. It doesn't say that nothing was written. */
+/** Whether the store has failed for now, so that a retry may work. It doesn't say that nothing was written. */
 export function isBusy({ status }: ObjectAnswer): boolean {
   return [500, 502, 503, 504].includes(status);
 }
@@ -71,8 +73,8 @@ function keyOf({ hostname, pathname }: URL): string {
 
 const AMAZON =
   /^(?:(?<bucket>.+)\.)?s3(?:-fips)?(?:\.dualstack)?(?:[.-](?<region>[a-z]+(?:-[a-z]+)+-\d+))?\.(?<domain>amazonaws\.com(?:\.cn)?)$/;
-/** That of `s3.amazonaws.com`. */
+/** The region of `s3.amazonaws.com`. */
 const FIRST_REGION = 'us-east-1';
 const PERMISSIONS = { GET: 's3:GetObject', PUT: 's3:PutObject', DELETE: 's3:DeleteObject' };
-/** S3 accepts a difference of 15 minutes. */
+/** S3 accepts a difference of 15 minutes between its clock and that of a signature. */
 const MAX_MINUTES = 15;

@@ -1,3 +1,6 @@
+// A small S3 client for `npm run live 09`, whose lock is one object that's changed with conditional writes. The object
+// is in a local fake (fake-s3.ts), or in a real bucket if `KATA_S3` names one. Requests to a real bucket are signed
+// here, so no SDK is needed.
 import { createHash, createHmac } from 'node:crypto';
 import { basename, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -147,7 +150,10 @@ export class ObjectStore {
     }
   }
 
-  /** Sends a request whose answer can only be about a condition. Everything else is a problem with the store. */
+  /**
+   * Sends a request that has to succeed, or fail only on its condition (412). Any other answer is a problem with the
+   * store, and throws a UserError.
+   */
   async #expect(request: ObjectRequest) {
     const isWorthIt = (answer: Heard) => isBusy(answer) || answer.status === 409;
     const answer = await this.#repeat(request, MAX_TRIES, isWorthIt).catch((error: unknown) => {
@@ -205,5 +211,8 @@ const STAND_IN = 'Without KATA_S3, the store is a stand-in on your machine.';
 const TIMEOUT_MS = 5_000;
 const FIRST_PAUSE_MS = 50;
 const MAX_TRIES = 6;
-/** During a run, all requests wait in one line, and a worker soon asks again by itself. */
+/**
+ * The tries for a request during a run. They're few because all requests wait in one line, and a worker soon asks again
+ * by itself.
+ */
 const QUICK_TRIES = 3;
