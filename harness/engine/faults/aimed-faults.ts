@@ -1,3 +1,9 @@
+// Chooses the faults of an "aimed storm": a random run with a few faults, whose client calls are timed on purpose. A
+// bug such as a stale read only shows if a call arrives in the short time in which processes disagree, for example
+// during a failover. So the run's calls are held back (guarantee/system/held-calls.ts) while a few faults provoke a
+// rare step, which is a kind of step that some runs don't have (step-frequency.ts). The calls are released just
+// then, and the faults stop so that the calls get through. nemesis.ts asks this strategy about every step, message and
+// effect.
 import type { ProcessId } from '../simulator/process.ts';
 import type { Simulation } from '../simulator/simulation.ts';
 import { CODES, type Trace } from '../simulator/trace.ts';
@@ -7,34 +13,34 @@ import { KINDS, type Strike, type FaultStrategy, type Target } from './nemesis.t
 import type { DrawnKind } from './plan.ts';
 
 /**
- * Which of the waiting calls are made. A caller that sits a change out, or only reads while another writes, keeps its
- * stale knowledge.
+ * Which of the held calls are released. Releasing only some is useful, because a caller that misses a change, or only
+ * reads while another writes, keeps its stale knowledge.
  */
 export type CallSelection = 'all' | 'one caller' | 'one method each';
 
-interface AmbushOptions extends Limits {
+interface AimedFaultOptions extends Limits {
   readonly draw: Draw;
-  /** The processes that are no clients. */
+  /** All processes except the clients. */
   readonly cluster: readonly ProcessId[];
-  /** The steps of an average run. A fault that waits for too many would never come. */
+  /** The number of steps in an average run. A fault that skipped too many targets would never be injected. */
   readonly usualSteps: number;
-  /** Judges the step that begins with this entry of the trace. */
+  /** Whether the step that begins at this index of the trace is of a rare kind. */
   readonly isRare: (first: number) => boolean;
-  /** Asks for calls in a stretch of time in which processes may disagree. */
+  /** Releases held calls at random times in the window that begins at `fromMs` and lasts `forMs`. */
   readonly aim: (selection: CallSelection, fromMs: number, forMs: number) => void;
 }
 
-/** A fault that's still to come. */
+/** A fault that has been drawn, and waits for its target: a step, a message or an effect that its kind can hit. */
 interface PendingFault extends Omit<Strike, 'ms'> {
-  /** Its length, in multiples of the longest timer. */
+  /** The fault's greatest length, in multiples of the longest timer that the code under test has set. */
   readonly scale: number;
-  /** It lets so many of its targets pass. */
+  /** How many eligible targets to skip before this fault is injected. */
   skips: number;
 }
 
 /**
- * The tactic of a few faults: it provokes a rare step, asks for calls just then, and stops so that they get through.
- * Each run follows one pattern:
+ * The fault strategy of one aimed storm. The constructor draws a pattern and queues its faults, `strike` injects them
+ * one after the other, and `onStep` releases calls when a rare step follows. The patterns are:
  *
  * - `outage`: one fault that outlasts the timers, with calls around its end.
  * - `relapse`: an outage, and a short fault right after a rare step of the recovery.
@@ -42,108 +48,133 @@ interface PendingFault extends Omit<Strike, 'ms'> {
  * - `flurry`: short faults of processes and of the network, until there's a rare step.
  */
 export class AimedFaults implements FaultStrategy {
+  /** Always true, because the run needn't wait for a pending fault: its target may never come. */
   readonly isOver = true;
   readonly #world: Simulation;
-  readonly #options: AmbushOptions;
+  readonly #options: AimedFaultOptions;
   readonly #pattern: (typeof PATTERNS)[number];
-  readonly #blows: PendingFault[];
-  /** Whether calls wait for a step that writes to a disk (a decision), and a relapse for one that replies (a promise). */
-  readonly #isChoosy: boolean;
-  /** A relapse lets so many rare steps pass. Negative if none is to come. */
-  #relapseIn: number;
-  /** The end of the latest fault. */
-  #endMs: number | undefined;
-  /** Until then, rare steps are probably those of the aimed calls. */
-  #busyMs = -1;
+  /** The queue of faults that are still to be injected. Only the first one looks for a target. */
+  readonly #pending: PendingFault[];
+  /**
+   * Whether only certain rare steps count, which is so in four runs of five. Calls then wait for a step that writes to
+   * a disk (probably a decision), and a relapse waits for one that replies to a message (probably a promise).
+   */
+  readonly #waitsForKeyStep: boolean;
+  /** How many rare steps of the recovery to skip before the relapse. Negative if no relapse is to come. */
+  #stepsBeforeRelapse: number;
+  /** When the latest fault ends. Undefined until the first one is injected. */
+  #faultEndMs: number | undefined;
+  /** Until this time, rare steps are ignored, because the calls that were just released have probably caused them. */
+  #callsBusyUntilMs = -1;
   #longestTimerMs = USUAL_TIMER_MS;
 
-  constructor(world: Simulation, options: AmbushOptions) {
+  constructor(world: Simulation, options: AimedFaultOptions) {
     const { draw } = options;
     this.#world = world;
     this.#options = options;
     this.#pattern = draw.pick(PATTERNS);
-    this.#isChoosy = !draw.chance(5);
-    this.#relapseIn =
-      this.#pattern === 'relapse' ? draw.pick(this.#isChoosy ? [0, 0, 1] : [0, 1, 2, 3, 4]) : -1;
-    this.#blows = this.#firstBlows();
+    this.#waitsForKeyStep = !draw.chance(5);
+    this.#stepsBeforeRelapse =
+      this.#pattern === 'relapse'
+        ? draw.pick(this.#waitsForKeyStep ? [0, 0, 1] : [0, 1, 2, 3, 4])
+        : -1;
+    this.#pending = this.#planFaults();
   }
 
   onTimer(ms: number): void {
     this.#longestTimerMs = Math.max(this.#longestTimerMs, ms);
   }
 
+  /**
+   * Reacts to a rare step that follows a fault: either queues the relapse or drops the remaining faults, and releases
+   * calls.
+   */
   onStep(first: number): void {
     const { trace, nowMs } = this.#world;
     const { draw, isRare } = this.#options;
-    if (!isRare(first) || this.#endMs === undefined) return;
-    if (this.#relapseIn >= 0) {
-      if (this.#isChoosy && !replies(trace, first)) return;
-      if (nowMs <= this.#endMs || this.#relapseIn-- > 0) return;
+    if (!isRare(first) || this.#faultEndMs === undefined) return;
+    if (this.#stepsBeforeRelapse >= 0) {
+      if (this.#waitsForKeyStep && !repliesToSender(trace, first)) return;
+      if (nowMs <= this.#faultEndMs || this.#stepsBeforeRelapse-- > 0) return;
       // A restart that takes no time shows what the step has failed to store.
-      this.#blows.push(
-        draw.chance(3) ? this.#blow(KINDS.step, SHORT, 0) : this.#blow(['crash'], [0], 0),
+      this.#pending.push(
+        draw.chance(3)
+          ? this.#drawFault(KINDS.step, SHORT_SCALES, 0)
+          : this.#drawFault(['crash'], [0], 0),
       );
     } else {
-      if (this.#pattern === 'outage' && nowMs <= this.#endMs) return;
-      if (nowMs <= this.#busyMs) return;
-      if (this.#isChoosy ? !writes(trace, first) : !draw.chance(3)) return;
-      this.#blows.length = 0;
+      if (this.#pattern === 'outage' && nowMs <= this.#faultEndMs) return;
+      if (nowMs <= this.#callsBusyUntilMs) return;
+      if (this.#waitsForKeyStep ? !writesToDisk(trace, first) : !draw.chance(3)) return;
+      // The faults have done their job, and more of them would only keep the calls from getting through.
+      this.#pending.length = 0;
     }
     const forMs = this.#drawWindow();
-    this.#busyMs = nowMs + forMs + this.#longestTimerMs / 4;
+    this.#callsBusyUntilMs = nowMs + forMs + this.#longestTimerMs / 4;
     this.#options.aim(draw.pick(CALL_SELECTIONS), nowMs + (draw.chance(3) ? forMs : 0), forMs);
   }
 
+  /** Returns the first pending fault if this target is the one that it has been waiting for. */
   strike(target: Target, _: number, mayStrike: () => boolean): Strike | undefined {
-    const [blow] = this.#blows;
-    if (!blow || !KINDS[target].includes(blow.kind) || blow.skips-- > 0) return undefined;
-    this.#blows.shift();
+    const [fault] = this.#pending;
+    if (!fault || !KINDS[target].includes(fault.kind) || fault.skips-- > 0) return undefined;
+    this.#pending.shift();
     if (!mayStrike()) return undefined;
     const { draw, aim } = this.#options;
     const { nowMs } = this.#world;
-    const ms = drawLength(draw, this.#options, blow.scale, this.#longestTimerMs);
-    this.#endMs = nowMs + ms;
+    const ms = drawLength(draw, this.#options, fault.scale, this.#longestTimerMs);
+    this.#faultEndMs = nowMs + ms;
     if (this.#pattern === 'outage') {
+      // One caller may act during the first half of the outage. More calls come in a window around its end.
       const forMs = this.#drawWindow();
       if (draw.chance(2)) aim('one caller', nowMs + draw.integer(0, ms >> 1), forMs);
-      aim(draw.pick(CALL_SELECTIONS), this.#endMs - forMs / 2, forMs);
+      aim(draw.pick(CALL_SELECTIONS), this.#faultEndMs - forMs / 2, forMs);
     }
-    return { ...blow, ms };
+    return { ...fault, ms };
   }
 
-  #firstBlows(): PendingFault[] {
+  /** Draws the faults of this run's pattern, in the order in which they're injected. */
+  #planFaults(): PendingFault[] {
     const { draw, cluster, kinds } = this.#options;
     if (this.#pattern === 'flurry') {
       const pair = [this.#kindOf(ON_PROCESS), this.#kindOf(ON_NETWORK)];
-      return Array.from({ length: FLURRY }, (_, i) => this.#blow(pair, SHORT, i === 0 ? 12 : 4));
+      return Array.from({ length: MAX_FLURRY_FAULTS }, (_, i) =>
+        this.#drawFault(pair, SHORT_SCALES, i === 0 ? 12 : 4),
+      );
     }
-    if (this.#pattern !== 'overlap') return [this.#blow(OUTAGES, LONG, FIRST_TARGETS)];
+    if (this.#pattern !== 'overlap')
+      return [this.#drawFault(OUTAGES, LONG_SCALES, MAX_FIRST_SKIPS)];
     const process = draw.pick(cluster);
-    // Each of the others may be hit, since any of them could be the one that watches the first.
+    // Nearly all other processes are hit, since any of them could be the one that watches the isolated process.
     const hitOthers = (kind: DrawnKind, scales: readonly number[]) =>
       cluster
         .filter((id) => id !== process && !draw.chance(6))
-        .map((id) => ({ ...this.#blow([kind], scales, 0), process: id }));
+        .map((id) => ({ ...this.#drawFault([kind], scales, 0), process: id }));
     const has = (kind: DrawnKind) => kinds.includes(kind) && !draw.chance(4);
     return [
-      { ...this.#blow(['partition'], [2, 4], FIRST_TARGETS), process },
+      { ...this.#drawFault(['partition'], [2, 4], MAX_FIRST_SKIPS), process },
       ...(has('crash') ? hitOthers('crash', [0, 0, 0.1]) : []),
-      ...(has('clock-step') ? hitOthers('clock-step', LONG) : []),
+      ...(has('clock-step') ? hitOthers('clock-step', LONG_SCALES) : []),
     ];
   }
 
-  #blow(kinds: readonly DrawnKind[], scales: readonly number[], mostSkips: number): PendingFault {
+  /** Draws a fault with one of the `kinds` and one of the `scales`, which skips up to `mostSkips` targets. */
+  #drawFault(
+    kinds: readonly DrawnKind[],
+    scales: readonly number[],
+    mostSkips: number,
+  ): PendingFault {
     const { draw, cluster, usualSteps } = this.#options;
     return {
       kind: this.#kindOf(kinds),
       scale: draw.pick(scales),
       skips: draw.integer(0, Math.min(mostSkips, Math.ceil(usualSteps / 3))),
-      // Clients only notice that two sides disagree if they reach both.
+      // A partition usually spares the clients, who only notice that two sides disagree if they reach both.
       among: cluster.length > 1 && !draw.chance(4) ? cluster : undefined,
     };
   }
 
-  /** One of the wanted kinds, or another if the test allows none of them. */
+  /** Draws one of the wanted kinds of fault, or any allowed kind if the test allows none of them. */
   #kindOf(wanted: readonly DrawnKind[]): DrawnKind {
     const { draw, kinds } = this.#options;
     const isAllowed = (kind: DrawnKind) => kinds.includes(kind);
@@ -152,19 +183,22 @@ export class AimedFaults implements FaultStrategy {
     );
   }
 
+  /** Draws the length, in ms, of a window over which released calls are spread. */
   #drawWindow(): number {
     const { draw, affordableMs } = this.#options;
-    return Math.min(this.#longestTimerMs, affordableMs) * draw.pick(WINDOWS);
+    return Math.min(this.#longestTimerMs, affordableMs) * draw.pick(WINDOW_SCALES);
   }
 }
 
-function writes(trace: Trace, first: number): boolean {
+/** Whether the latest step, which begins at the index `first` of the trace, has written to a disk. */
+function writesToDisk(trace: Trace, first: number): boolean {
   for (let at = first; at < trace.length; at++)
     if (trace.codeAt(at) === CODES.write || trace.codeAt(at) === CODES.append) return true;
   return false;
 }
 
-function replies(trace: Trace, first: number): boolean {
+/** Whether the latest step has handled a message, and sent something back to its sender. */
+function repliesToSender(trace: Trace, first: number): boolean {
   if (trace.codeAt(first) !== CODES.deliver) return false;
   const sender = trace.whereAt(trace.causeAt(first));
   for (let at = first; at < trace.length; at++)
@@ -172,6 +206,7 @@ function replies(trace: Trace, first: number): boolean {
   return false;
 }
 
+// Values are drawn from the following lists, so one that's listed twice is twice as likely.
 const PATTERNS = [
   'outage',
   'outage',
@@ -203,11 +238,10 @@ const ON_NETWORK: readonly DrawnKind[] = [
   'hang',
   'gateway',
 ];
-/** An outage begins at one of so many first targets. */
-const FIRST_TARGETS = 30;
-/** The most faults of a flurry. */
-const FLURRY = 30;
+/** The most targets that the fault which begins an outage may skip. */
+const MAX_FIRST_SKIPS = 30;
+const MAX_FLURRY_FAULTS = 30;
 // The lengths of faults, and of the windows for calls, in multiples of the longest timer.
-const LONG = [4, 6, 8];
-const SHORT = [0, 0.1, 0.5, 1, 2];
-const WINDOWS = [0.1, 0.2, 0.5];
+const LONG_SCALES = [4, 6, 8];
+const SHORT_SCALES = [0, 0.1, 0.5, 1, 2];
+const WINDOW_SCALES = [0.1, 0.2, 0.5];

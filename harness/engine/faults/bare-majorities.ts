@@ -1,4 +1,6 @@
-// The tactic of quorum storms.
+// Chooses the faults of a "quorum storm": a random run that tests whether a replicated system is right when its quorums
+// overlap as little as they can. nemesis.ts asks this strategy about every step, message and effect. A broadcast, here,
+// is whatever one step sends to the replicas.
 import type { ProcessId } from '../simulator/process.ts';
 import type { Simulation } from '../simulator/simulation.ts';
 import { type Limits, USUAL_TIMER_MS } from './limits.ts';
@@ -14,18 +16,23 @@ interface BareMajorityOptions extends Limits {
 /**
  * Lets each broadcast reach only a bare majority of the replicas in time, and sometimes even fewer.
  *
- * A replicated system hides one replica's mistake as long as the others hear everything, so a few scattered faults rarely
- * show it. Bare majorities often share just one replica, and then all depends on what that replica knows.
+ * A replicated system hides one replica's mistake as long as the others hear everything, so a few scattered faults
+ * rarely show it. Bare majorities often share just one replica, and then all depends on what that replica knows.
  */
 export class BareMajorities implements FaultStrategy {
   readonly #world: Simulation;
   readonly #options: BareMajorityOptions;
-  /** Whether a sender tends to keep its majority, as in a network partition. Otherwise each broadcast gets a new one. */
+  /**
+   * Whether a sender tends to keep its majority, as in a network partition. Otherwise each broadcast gets a new one.
+   */
   readonly #keepsMajorities: boolean;
-  /** The faults that this run has besides. Too many kinds at once would keep it from getting anywhere. */
+  /**
+   * One more kind of fault that this run has, if any. Too many kinds at once would keep the run from getting anywhere.
+   */
   readonly #extra: FaultKind | undefined;
+  /** For each sender: the replicas in its latest majority, apart from itself. */
   readonly #majorities = new Map<ProcessId, readonly ProcessId[]>();
-  /** The step that has sent last, as an index in the trace, and the replicas that hear of it in time. */
+  /** The latest broadcast: the index of its step in the trace, and the replicas that it reaches in time. */
   #broadcast = { step: -1, reached: [] as readonly ProcessId[] };
   #longestTimerMs = USUAL_TIMER_MS;
   #steps = 0;
@@ -69,13 +76,17 @@ export class BareMajorities implements FaultStrategy {
     return extra && extra !== 'crash' && draw.chance(3) ? this.#late(extra) : undefined;
   }
 
-  /** A late message may arrive in the next round, or in the one after that. */
+  /**
+   * A delay or a duplicate, timed so that the message may arrive in the protocol's next round, or the one after that.
+   */
   #late(kind: FaultKind): Strike {
     const { draw } = this.#options;
     return { kind, ms: draw.integer(1, Math.ceil(this.#longestTimerMs * draw.pick([0.5, 1, 2]))) };
   }
 
-  /** Whether a message goes to a replica that its broadcast doesn't reach. */
+  /**
+   * Whether the message that was sent at this index of the trace goes to a replica that its broadcast doesn't reach.
+   */
   #isLeftOut(sent: number): boolean {
     const { trace, ids } = this.#world;
     const to = ids[trace.numberAt(sent)] as ProcessId;
@@ -86,6 +97,7 @@ export class BareMajorities implements FaultStrategy {
     return !this.#broadcast.reached.includes(to);
   }
 
+  /** Draws the replicas that a broadcast reaches: a bare majority, or one time in four, one replica less. */
   #drawReached(sender: ProcessId): readonly ProcessId[] {
     const { draw, replicas } = this.#options;
     const kept = this.#keepsMajorities && !draw.chance(8) && this.#majorities.get(sender);
@@ -98,7 +110,7 @@ export class BareMajorities implements FaultStrategy {
   }
 }
 
-/** Enough for about eight rounds of a consensus protocol with five replicas. */
+/** The faults end after this many steps, which is about eight rounds of a consensus protocol with five replicas. */
 const MAX_STEPS = 100;
-/** A step has several effects. */
+/** A crash hits one in this many steps or effects. It's rarer for effects, because each step has several. */
 const ONE_CRASH_IN = { step: 6, effect: 30 };

@@ -1,3 +1,5 @@
+// Generates random fault plans (plan.ts) for property-based tests. A plan is drawn before its run begins, and shrinks
+// as a list (lists.ts). For faults that are chosen while a run goes on, see nemesis.ts.
 import { CONNECTION_FAULTS, GATEWAY_STATUSES } from '../simulator/connection-faults.ts';
 import type { ProcessId } from '../simulator/process.ts';
 import { type Draw, findUnknown, Lists } from './lists.ts';
@@ -14,7 +16,7 @@ import {
 export interface FaultPlanOptions {
   /** The processes that faults may hit. */
   readonly processes: readonly ProcessId[];
-  /** Those of them that may crash. Default: all. */
+  /** The processes that may crash. Default: all. */
   readonly mayCrash?: readonly ProcessId[];
   /** The kinds of faults to draw from. Default: `lose`, `delay` and `duplicate`. */
   readonly kinds?: readonly DrawnKind[];
@@ -69,6 +71,7 @@ export function faultPlans(options: FaultPlanOptions): Lists<Fault> {
   return new Lists('fault', describeAmong, generate, whyImpossible);
 }
 
+/** Draws the target, the time and the length of one fault of this kind. */
 function drawFault(kind: DrawnKind, options: FaultPlanOptions, draw: Draw): Fault {
   const { processes, heals = true } = options;
   const untilMs = options.untilMs ?? UNTIL_MS;
@@ -144,6 +147,7 @@ function withinCrashes(plan: readonly Fault[], crashes: number): readonly Fault[
 /** The faults of a network that's slow and unreliable, but never cut. */
 export const NETWORK_FAULTS: readonly FaultKind[] = ['lose', 'delay', 'duplicate'];
 
+/** The kinds of faults that need two processes. */
 const BETWEEN_TWO: ReadonlySet<DrawnKind> = new Set([
   ...CONNECTION_FAULTS,
   ...NETWORK_FAULTS,
@@ -152,6 +156,7 @@ const BETWEEN_TWO: ReadonlySet<DrawnKind> = new Set([
   'slow',
 ] as const);
 const LOSSES = ['unflushed', 'unflushed', 'torn-tail'] as const;
+/** The most faults of one kind in a plan is drawn from these numbers. */
 const STRENGTHS = [1, 3, 8];
 const UNTIL_MS = 300;
 const MESSAGES_PER_LINK = 8;

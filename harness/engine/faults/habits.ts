@@ -1,3 +1,6 @@
+// Chooses the faults of a storm: a random run with many faults. nemesis.ts asks this strategy about every step, message
+// and effect. Faults at uniformly random places would mostly hit heartbeats, so the strategy groups these targets by
+// their shape (shape.ts), and decides for each shape what tends to happen to it.
 import type { Simulation } from '../simulator/simulation.ts';
 import { drawLength, type Limits, USUAL_TIMER_MS } from './limits.ts';
 import type { Draw } from './lists.ts';
@@ -7,17 +10,21 @@ import { mixed, shapeOf, shapeOfEntries } from './shape.ts';
 
 interface HabitOptions extends Limits {
   readonly draw: Draw;
-  /** It strikes from this time on. */
+  /** The virtual time at which faults begin. */
   readonly fromMs: number;
-  /** And for so many steps. */
+  /** The number of steps, from then on, in which faults are injected. */
   readonly steps: number;
-  /** Whether half of its faults are as long as they may be. That's for deadlines which the code compares with its clock, so no timer shows them. */
+  /**
+   * Whether half of the faults are as long as the limits allow. That tests deadlines which the code compares with its
+   * clock, so that no timer reveals their length.
+   */
   readonly isDeep: boolean;
 }
 
-/** What happens to events of one shape. */
+/** The fault that keeps hitting the targets of one shape. */
 interface Habit {
   readonly kind: DrawnKind;
+  /** The fault hits one in this many of those targets. */
   readonly oneIn: number;
   /** The length of its faults, in multiples of a timer. */
   readonly scale: number;
@@ -25,17 +32,19 @@ interface Habit {
 }
 
 /**
- * The tactic of many faults. It sorts steps, messages and effects by their shape, and some shapes get
- * a habit, such as "whoever does this crashes for two timeouts". So a rare step is as likely a target as a heartbeat,
- * and the same bad luck strikes again.
+ * The fault strategy of one storm. When a shape of step, message or effect first occurs, it may get a habit, such as
+ * "whoever does this crashes for two timeouts". So a rare step is as likely a target as a heartbeat, and the same bad
+ * luck strikes again.
  */
 export class Habits implements FaultStrategy {
   readonly #world: Simulation;
   readonly #options: HabitOptions;
   /** The kinds of faults for each kind of target. A run has only some (swarm testing). */
   readonly #kinds: Readonly<Record<Target, readonly DrawnKind[]>>;
+  /** One in this many shapes gets a habit. */
   readonly #rarity: number;
   readonly #scales: readonly number[];
+  /** The habit of each shape that has occurred, or undefined for a shape that's left alone. */
   readonly #habits = new Map<number, Habit | undefined>();
   /** The lengths of the code's timers, one for each order of magnitude. */
   readonly #timers = new Map<number, number>();
@@ -96,7 +105,8 @@ export class Habits implements FaultStrategy {
   }
 }
 
+/** The lengths of faults, in multiples of a timer. A run uses the first three or more, so the later ones are rarer. */
 const SCALES = [0.1, 2, 2, 4, 0.02, 0.3, 8, 32, 128];
-/** A shorter one is no timeout, because a round trip takes that long. */
+/** A shorter timer can't be a timeout, because a round trip takes this long. */
 const MIN_TIMER_MS = 20;
 const MAX_FAULTS = 50;

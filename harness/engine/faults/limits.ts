@@ -1,3 +1,4 @@
+// The limits within which the fault strategies of a storm (see nemesis.ts) choose their faults, and how long one lasts.
 import type { ProcessId } from '../simulator/process.ts';
 import type { Draw } from './lists.ts';
 import type { DrawnKind } from './plan.ts';
@@ -6,15 +7,19 @@ import type { DrawnKind } from './plan.ts';
 export interface Limits {
   readonly kinds: readonly DrawnKind[];
   readonly mayCrash: readonly ProcessId[];
-  /** All of these may crash for good. */
+  /** The processes that may crash without a restart, even all in one run. */
   readonly mayStayDown: readonly ProcessId[];
   /** A longer fault would take too many steps to simulate. */
   readonly affordableMs: number;
-  /** The longest outage. Faults that overlap count as one, and as much calm time follows. */
+  /**
+   * The longest outage. Faults that overlap count as one outage, and an equally long time without faults follows it.
+   */
   readonly maxFaultMs: number;
 }
 
-/** The length of a fault in ms: up to `scale` times a timer. */
+/**
+ * Draws the length of a fault in ms: up to `scale` times `timerMs`, within the limits, and at least a quarter of that.
+ */
 export function drawLength(draw: Draw, limits: Limits, scale: number, timerMs: number): number {
   const { maxFaultMs, affordableMs } = limits;
   const longestMs = maxFaultMs < Infinity ? maxFaultMs : Math.max(LONG_FAULT_MS, 4 * timerMs);
@@ -22,7 +27,9 @@ export function drawLength(draw: Draw, limits: Limits, scale: number, timerMs: n
   return draw.integer(Math.floor(most / 4), Math.ceil(most));
 }
 
-/** The measure of faults for code without a longer timer. */
+/**
+ * The lengths of faults are multiples of the code's timers. This one stands in if the code has set none that's longer.
+ */
 export const USUAL_TIMER_MS = 50;
-/** Only `maxFaultMs`, or a timer of that order, makes a fault longer. */
+/** The usual limit on a fault's length. A test's `maxFaultMs` replaces it, and a very long timer raises it. */
 export const LONG_FAULT_MS = 120_000;

@@ -1,3 +1,5 @@
+// Random lists for property-based tests, such as the faults or the client requests of a run. `Lists` is a fast-check
+// arbitrary with its own way of shrinking, and `Draw` is the source of random choices that all our generators use.
 import fc from 'fast-check';
 import type { ProcessId } from '../simulator/process.ts';
 import { show } from '../simulator/show.ts';
@@ -15,7 +17,7 @@ export interface Draw {
 
 type WhyImpossible<Item> = (item: Item, ids: readonly ProcessId[]) => string | undefined;
 
-/** The sentence for the first of `names` that isn't among the `known` ones, such as a server in a stored run. */
+/** Returns an error sentence for the first of `names` that isn't `known`, such as a server that a stored run names. */
 export function findUnknown(
   noun: string,
   names: readonly (string | undefined)[],
@@ -55,7 +57,9 @@ export class Lists<Item extends object> extends fc.Arbitrary<readonly Item[]> {
     return this.#describe(item as never, ids);
   }
 
-  /** Why an item of a stored run can't be played, in a sentence. Its run has the processes `ids`. */
+  /**
+   * Explains in a sentence why an item of a stored run can't be played with the processes `ids`. Undefined if it can.
+   */
   whyImpossible(item: Item, ids: readonly ProcessId[]): string | undefined {
     return this.#whyImpossible?.(item as never, ids);
   }
@@ -76,8 +80,8 @@ export class Lists<Item extends object> extends fc.Arbitrary<readonly Item[]> {
 }
 
 /**
- * Generates lists of up to `maxLength` items, such as the requests of clients in a run. Give an arbitrary for each field,
- * or a function that draws an item. Items are plain data, because a replay stores them as JSON.
+ * Generates lists of up to `maxLength` items, such as the requests of clients in a run. Give an arbitrary for each
+ * field, or a function that draws an item. Items are plain data, because a replay stores them as JSON.
  *
  * ```ts
  * const writes = listOf(5, (draw) => ({ atMs: draw.integer(0, 99), value: draw.pick(['x', 'y']) }));
@@ -104,6 +108,7 @@ type Stage =
   | { readonly kind: 'drop'; readonly size: number; readonly from: number }
   | { readonly kind: 'bisect'; readonly from: number };
 
+/** Yields the candidates for shrinking a list, each with the stage at which to continue if it still fails. */
 function* smaller<Item extends object>(
   list: readonly Item[],
   stage: Stage,
@@ -141,7 +146,10 @@ function* onceAround(length: number, first: number): IterableIterator<number> {
   for (let turn = 0; turn < length; turn++) yield (first + turn) % length;
 }
 
-/** Copies of the item with one time closer to 0: 0 itself, half of it, or the next round number. Or with a lower ordinal. */
+/**
+ * Yields copies of an item in which one ordinal is lower, or one time is closer to 0: it's 0, halved, rounded down to a
+ * multiple of 10 ms, or 10 ms less.
+ */
 function* earlier<Item extends object>(item: Item): IterableIterator<Item> {
   for (const [key, value] of Object.entries(item)) {
     if (ORDINALS.has(key) && typeof value === 'number')
@@ -157,6 +165,7 @@ function* earlier<Item extends object>(item: Item): IterableIterator<Item> {
 
 const ORDINALS: ReadonlySet<string> = new Set(['nth', 'afterEffect']);
 
+/** Makes a `Draw` from a source of random integers. */
 export function drawWith(integer: Draw['integer']): Draw {
   return {
     integer,

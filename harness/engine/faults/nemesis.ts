@@ -1,3 +1,7 @@
+// A nemesis (Jepsen's word) injects faults while a run goes on, so it can react to what the code under test does.
+// storm.ts shows it every message, step and effect (a send or a disk operation). For each, it asks a `FaultStrategy`
+// whether to strike, and turns a yes into the concrete faults of plan.ts. The strategies are in habits.ts,
+// aimed-faults.ts and bare-majorities.ts.
 import { faultNameOf, symptomsFor } from '../simulator/connection-faults.ts';
 import type { Machine } from '../simulator/machine.ts';
 import type { ProcessId } from '../simulator/process.ts';
@@ -7,25 +11,33 @@ import type { Limits } from './limits.ts';
 import type { Draw } from './lists.ts';
 import type { DrawnKind, Fault, FaultPlan } from './plan.ts';
 
+/**
+ * What a fault can hit: a message that's being sent, a step that has just ended, or an effect in the middle of a step.
+ */
 export type Target = 'message' | 'step' | 'effect';
 
-/** A fault that a tactic asks for. */
+/** A fault that a strategy asks for. The nemesis fills in the details. */
 export interface Strike {
   readonly kind: DrawnKind;
+  /** How long the fault lasts, or by how much it delays a message or moves a clock. */
   readonly ms: number;
-  /** Whom a fault after a step hits. Default: mostly the process that made the step. */
+  /** The process that a fault after a step hits. Default: usually the one that made the step. */
   readonly process?: ProcessId | undefined;
   /** The processes that a partition or a cut may separate. Default: all. */
   readonly among?: readonly ProcessId[] | undefined;
 }
 
-/** Decides when a nemesis strikes. `first` is the first entry of a step or a target in the trace. */
+/** Decides when a nemesis strikes. `first` is the index in the trace at which the step or the target begins. */
 export interface FaultStrategy {
   /** Whether the run needn't wait for more faults. */
   readonly isOver: boolean;
+  /** Hears the length of each timer that the code sets, so that faults can be made to outlast it. */
   onTimer(ms: number): void;
   onStep(first: number): void;
-  /** `mayStrike` has to agree. Ask it last, because a yes begins an outage. */
+  /**
+   * Returns the fault for this target, if any. `mayStrike` has to agree, and tells whether the limit on outages allows
+   * a fault now. Ask it last, because a yes begins an outage.
+   */
   strike(target: Target, first: number, mayStrike: () => boolean): Strike | undefined;
 }
 
@@ -33,7 +45,9 @@ interface NemesisOptions extends Limits {
   readonly draw: Draw;
 }
 
-/** Makes up faults while a run goes on: where its tactic says, and within the test's limits. */
+/**
+ * Makes up faults where its strategy says, within the test's limits. Each `on…` method returns the faults to inject.
+ */
 export class Nemesis {
   readonly tactic: FaultStrategy;
   readonly #world: Simulation;
@@ -46,6 +60,7 @@ export class Nemesis {
     this.#options = options;
   }
 
+  /** `sent` is the index of the send in the trace, and `nth` the message's number on its link. */
   onSend(sent: number, nth: number): FaultPlan {
     const { trace, ids } = this.#world;
     const hit = this.#strike('message', sent);
@@ -70,7 +85,7 @@ export class Nemesis {
       : NONE;
   }
 
-  /** `first` is the step's first entry in the trace. */
+  /** Called after a step. `first` is the step's first entry in the trace. */
   onStep(first: number): FaultPlan {
     const { trace, ids, nowMs } = this.#world;
     const { draw } = this.#options;
@@ -94,6 +109,9 @@ export class Nemesis {
     return [{ kind: 'partition', groups, atMs, forMs: ms }];
   }
 
+  /**
+   * Completes a crash with a restart: it may become permanent, and may lose data. Empty if the process mustn't crash.
+   */
   #crash(passing: Extract<Fault, { kind: `crash${string}` }>): FaultPlan {
     const { draw, mayCrash, mayStayDown } = this.#options;
     const { process } = passing;
@@ -112,7 +130,9 @@ export class Nemesis {
 
   readonly #mayStrike = () => this.#leftOfOutage() > 0;
 
-  /** In ms. It begins another outage if the calm after the last one is over. */
+  /**
+   * The ms for which the current outage may still last. Begins another outage if the calm after the last one is over.
+   */
   #leftOfOutage(): number {
     const { maxFaultMs } = this.#options;
     const nowMs = Math.ceil(this.#world.nowMs);
@@ -122,7 +142,7 @@ export class Nemesis {
   }
 }
 
-/** Delays count thrice, because they alone reorder messages. */
+/** The kinds of faults that can hit each target. Delays are listed three times, because they alone reorder messages. */
 export const KINDS: Readonly<Record<Target, readonly DrawnKind[]>> = {
   message: ['lose', 'duplicate', 'delay', 'delay', 'delay', 'hang', 'gateway'],
   step: ['crash', 'partition', 'cut', 'pause', 'clock-step'],

@@ -1,3 +1,5 @@
+// Defines every kind of fault as plain data, so that a list of faults can be generated, shrunk, stored and replayed.
+// `inflict` schedules such a plan in a simulation, and `describeFault` puts a fault into words for a counterexample.
 import {
   type ConnectionFaultName,
   describeSymptom,
@@ -27,7 +29,9 @@ export type FaultPlan = readonly Fault[];
 /** All times are ms of virtual time. */
 export type Fault =
   | (OnMessage<'lose'> & {
-      /** Makes it the library's fault 'hang' or 'gateway', which spares a message that can't have this symptom. */
+      /**
+       * Turns the loss into the library's fault 'hang' or 'gateway'. A message that can't have this symptom is spared.
+       */
       readonly symptom?: Symptom;
     })
   | (OnMessage<'delay'> & { readonly byMs: number })
@@ -49,7 +53,10 @@ export type Fault =
 
 export type FaultKind = Fault['kind'];
 
-/** What a search may draw. 'hang' and 'gateway' are no kinds of `Fault`, because released code may switch over all of those. */
+/**
+ * The kinds of faults that a search may draw. 'hang' and 'gateway' are stored as a 'lose' with a symptom, and aren't
+ * kinds of `Fault`, because released code may switch over all of those.
+ */
 export type DrawnKind = FaultKind | ConnectionFaultName;
 
 export function drawnKindOf(fault: Fault): DrawnKind {
@@ -109,6 +116,7 @@ export function inflict(plan: FaultPlan, world: Simulation<never>): void {
   }
 }
 
+/** The processes that a fault names. */
 export function namedIn(fault: Fault): readonly ProcessId[] {
   if ('process' in fault) return [fault.process];
   return 'groups' in fault ? fault.groups.flat() : [fault.from, fault.to];
@@ -218,6 +226,7 @@ export function describeFault(fault: Fault): string {
   }
 }
 
+/** Describes which links a partition or a cut breaks: `partition a b | c`. */
 function shape(fault: Extract<Fault, { kind: 'partition' | 'cut' }>): string {
   return fault.kind === 'cut'
     ? `link ${fault.from}→${fault.to} cut`
@@ -265,7 +274,7 @@ export function isPermanentCrash(fault: Fault): boolean {
   return (fault.kind === 'crash' || fault.kind === 'crash-mid-step') && fault.downMs === undefined;
 }
 
-/** The same fault, with another length. */
+/** A copy of a fault whose length (see `lengthOf`) is `ms`. */
 export function withLength(fault: Fault, ms: number): Fault {
   const fields = Object.entries(fault).map(([key, value]) => [
     key,
@@ -276,7 +285,10 @@ export function withLength(fault: Fault, ms: number): Fault {
 
 const LENGTHS = new Set(['forMs', 'downMs', 'byMs', 'afterMs']);
 
-/** The faults that only concern these processes. So one generated plan works for clusters of several sizes. */
+/**
+ * Narrows a plan to the processes `ids`, so that one generated plan works for clusters of several sizes. Faults that
+ * name another process are dropped, and partitions just leave it out.
+ */
 export function within(ids: readonly ProcessId[], plan: FaultPlan): FaultPlan {
   if (usage) {
     plan.flatMap(namedIn).forEach(declareProcess);
@@ -291,6 +303,7 @@ export function within(ids: readonly ProcessId[], plan: FaultPlan): FaultPlan {
   });
 }
 
+/** Has `npm run verify` report a process that a fault names, unless some cluster has it (see slips/usage.ts). */
 function declareProcess(id: ProcessId): void {
   usage?.declare(`process ${id}`, {
     sentence: `A fault names '${id}', but no cluster has that process, so the fault never happens.`,

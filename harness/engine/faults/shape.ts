@@ -1,10 +1,12 @@
+// The shape of a step or a message is a hash that leaves out numbers and ids, so that, say, all heartbeats have the
+// same one. The searches use shapes to tell kinds of steps apart without knowing the protocol.
 import { CODES, type Trace } from '../simulator/trace.ts';
 
-/** A hash of the kinds of the latest entries, and of the shapes of their messages and keys. */
+/** Hashes the trace's entries from index `first` on: their kinds, and the shapes of their messages and disk keys. */
 export function shapeOfEntries(trace: Trace, first: number): number {
   let hash = 0;
   for (let at = first; at < trace.length; at++) {
-    // What the network did is no part of it.
+    // Entries of the network, such as a loss, aren't part of a process's step.
     if (trace.whereAt(at) < 0) continue;
     const code = trace.codeAt(at);
     hash = mixed(hash, code);
@@ -15,7 +17,10 @@ export function shapeOfEntries(trace: Trace, first: number): number {
   return hash;
 }
 
-/** A hash of a value without its numbers and ids. */
+/**
+ * Hashes a value down to `depth` levels. Numbers and strings with digits don't count, and an array is only empty or
+ * not.
+ */
 export function shapeOf(value: unknown, depth = 2): number {
   let hash = 0;
   if (typeof value === 'string' && !/\d/.test(value))
@@ -27,6 +32,7 @@ export function shapeOf(value: unknown, depth = 2): number {
   return hash;
 }
 
+/** Combines a hash with one more number. */
 export function mixed(hash: number, more: number): number {
   return (Math.imul(hash, 31) + more + 1) | 0;
 }

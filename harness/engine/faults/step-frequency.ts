@@ -1,12 +1,18 @@
 import type { Trace } from '../simulator/trace.ts';
 import { shapeOfEntries } from './shape.ts';
 
-/** Counts in how many runs each shape of step occurs, to tell rare steps from routine. */
+/**
+ * Counts in how many runs each shape of step (shape.ts) occurs, so that aimed-faults.ts can tell rare steps from
+ * routine.
+ */
 export class StepFrequency {
   readonly #runsWith = new Map<number, number>();
   #runs = 0;
 
-  /** Returns a function to call with the first entry of each step. Only a run's first step of a shape can be rare. */
+  /**
+   * Begins counting a run. Call the result after each step, with the index of its first entry in the trace: it returns
+   * whether the step is rare. Only a run's first step of each shape can be.
+   */
   addRun(trace: Trace): (first: number) => boolean {
     const seen = new Set<number>();
     this.#runs++;
@@ -21,5 +27,5 @@ export class StepFrequency {
   }
 }
 
-/** A step that more of the runs have needs no fault to provoke it. */
+/** A step that occurs in more than this share of the runs is routine: it needs no fault to provoke it. */
 const ROUTINE_SHARE = 0.9;

@@ -2,7 +2,7 @@
 import { checkKnown, refuse } from '../guarantee/system.ts';
 import { show } from '../simulator/show.ts';
 
-/** @throws RuleBroken unless each option is known, and a whole number from its least value on */
+/** Checks that each option is a key of `least`, and a whole number of at least that value. @throws RuleBroken if not */
 export function checkCounts(options: object, least: Readonly<Record<string, number>>): void {
   checkKnown('option', Object.keys(options), Object.keys(least));
   for (const [name, value] of Object.entries(options)) {

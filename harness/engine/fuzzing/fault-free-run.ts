@@ -1,5 +1,5 @@
-// The first run of a search has no faults, and lasts until each timer has run out. Other runs end after a number of
-// steps, so a poller would keep them from ever getting to an hourly job.
+// The first run of a fuzzing search (plan.ts). It has no faults, and lasts until each kind of timer has run out. Other
+// runs end after a number of steps, which a frequent poller would use up long before, say, an hourly job is due.
 import { Storm } from '../faults/storm.ts';
 import type { GeneratedLists } from '../guarantee/searching/random-search.ts';
 import { StormPacer } from '../guarantee/system/storm-pacer.ts';
@@ -24,6 +24,9 @@ export function faultFreeTrial(
   };
 }
 
+/**
+ * Plays the calls in `values` without faults. `unseen` has the names of the `sometimes` conditions that no run has met.
+ */
 export function faultFreeEvents(
   system: AnySystem,
   durationMs: number,
@@ -37,7 +40,10 @@ export function faultFreeEvents(
   return play(system, calls, new TimerPacer(world, storm, durationMs), unseen);
 }
 
-/** Where a storm would end, it waits once for each kind of timer that the run has been too short for. */
+/**
+ * Paces the run like a storm. But where a storm would end, it waits once for each kind of long timer that's still
+ * running.
+ */
 class TimerPacer extends StormPacer {
   readonly #storm: Storm;
   readonly #durationMs: number;
@@ -53,6 +59,7 @@ class TimerPacer extends StormPacer {
     return super.step(hasOpenCall) || this.#awaitTimers();
   }
 
+  /** Extends the run to the long timers that it can afford to wait for. Returns false if there are none. */
   #awaitTimers(): boolean {
     const playedMs = Math.max(this.world.nowMs, this.endMs);
     const affordableMs = Math.min(MAX_MS, (playedMs * MAX_STEPS) / this.steps);
@@ -68,7 +75,7 @@ class TimerPacer extends StormPacer {
   }
 }
 
-/** That's an hour of five processes that each poll once a second. */
+/** The steps that the run can afford: an hour of five processes that each poll once a second. */
 const MAX_STEPS = 80_000;
 /** The longest timer that Node has. Without a limit, a back-off would grow for ever. */
 const MAX_MS = 2 ** 31;

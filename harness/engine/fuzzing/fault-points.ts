@@ -1,4 +1,5 @@
-// Lists each single fault that could have struck a run without faults.
+// Reads the trace of a run without faults, and lists each single fault that could have struck it, such as the loss of
+// one message or a crash after one write. single-faults.ts then repeats the run once for each of these fault points.
 import type { FaultPlan } from '../faults/plan.ts';
 import { shapeOf } from '../faults/shape.ts';
 import type { AnySystem } from '../guarantee/system.ts';
@@ -8,13 +9,13 @@ import { CALM_LATENCY_MS } from '../simulator/network.ts';
 import type { Trace, TraceEvent } from '../simulator/trace.ts';
 
 export interface FaultPoint {
-  /** One fault. A crash may come with what it takes from the disk. */
+  /** One fault. A crash may come with a second entry, which says what the disk loses. */
   readonly plan: FaultPlan;
-  /** It's equal for points that are alike, such as the heartbeats on one link. */
+  /** A key that's equal for points that are alike, such as the losses of the heartbeats on one link. */
   readonly shape: string;
 }
 
-/** The faults that have fault points. */
+/** The kinds of faults for which this file finds points. */
 export const SINGLE_FAULTS: readonly string[] = [
   'lose',
   'hang',
@@ -24,7 +25,7 @@ export const SINGLE_FAULTS: readonly string[] = [
   'partition',
 ];
 
-/** The faults that the system allows, the most fruitful kinds first. */
+/** The fault points of a trace, for the faults that the system allows. The kinds that find most bugs come first. */
 export function faultPoints(trace: Trace, system: AnySystem, maxFaultMs: number): FaultPoint[] {
   const { faults = [], mayCrash = Object.keys(system.processes) } = system;
   const crashing = faults.includes('crash') ? mayCrash : [];
@@ -54,7 +55,7 @@ export function bodyLosses(trace: Trace, { faults = [] }: AnySystem): FaultPoint
 
 type Sent = Extract<TraceEvent, { kind: 'send' }>;
 
-/** No fault hits what a process sends to itself. */
+/** The messages between different processes. No fault hits what a process sends to itself. */
 function messagesOf(trace: Trace): readonly Sent[] {
   return trace.all('send').filter(({ from, to }) => from !== to);
 }
@@ -74,7 +75,7 @@ function connectionFaultsOf(sent: Sent, allowed: readonly string[]): FaultPoint[
     }));
 }
 
-/** A little longer than the run's median timer, so that a poll or a retry overtakes a delayed message. */
+/** How long to delay a message: a little longer than the run's median timer, so that a poll or a retry overtakes it. */
 function delayMsFor(trace: Trace): number {
   const lengths = trace.all('timeout').map(({ index }) => trace.numberAt(trace.causeAt(index)));
   const median = lengths.toSorted((a, b) => a - b)[(lengths.length - 1) >> 1] ?? 0;
@@ -99,14 +100,19 @@ function idleCrashOf(trace: Trace, process: string): FaultPoint[] {
   ];
 }
 
-/** A cut is much like a loss, but a connection then times out instead of being reset. */
+/**
+ * Cuts a message's link just when it would arrive. Unlike with a loss, a connection then times out, and isn't reset.
+ */
 function cutOf(sent: Sent): FaultPoint {
   const { from, to, at } = sent;
   const atMs = at + CALM_LATENCY_MS - CUT_MS / 2;
   return { plan: [{ kind: 'cut', from, to, atMs, forMs: CUT_MS }], shape: shapeOfEffect(sent) };
 }
 
-/** A commit needs no point of its own: its client sends the statement, and its database sends the answer. */
+/**
+ * A crash after each send and disk operation of a process. A database commit needs no point of its own, because its
+ * client sends the statement, and its database sends the answer.
+ */
 function crashesOf(trace: Trace, process: string): FaultPoint[] {
   const effects = trace.events.filter((each) => each.process === process && EFFECTS.has(each.kind));
   return crashPoints(trace, process, 0).map(({ afterEffect, nthCrash, loss }) => {

@@ -3,8 +3,9 @@ import { refuse } from '../guarantee/system.ts';
 import { checkCounts } from './check-counts.ts';
 
 /**
- * The first runs of a `fuzzing`, which are its most promising ones. That's for a guarantee whose other checks test much
- * more. So few runs say nothing about coverage, so they need no `sometimes`, and give no warning.
+ * Limits a `fuzzing` check to its first runs, which are its most promising ones. That suits a guarantee whose other
+ * checks test much more. Since a few runs say nothing about coverage, they needn't meet the system's `sometimes`
+ * conditions, and give no warnings.
  */
 export function firstRuns(runs: number, property: Check): Check {
   checkCounts({ runs }, { runs: 1 });

@@ -1,4 +1,6 @@
-// Offers the search of the library's `fuzz` (plan.ts) as the check of a guarantee.
+// Adapts the search behind the library's `fuzz` (plan.ts) to the `Check` interface, so that an exercise's guarantee can
+// use it. The search chooses the runs, and the guarantee's judge plays them, stores a failing one, and replays it
+// later. The search has several tactics (tactics.ts), so a stored run also has to say which of them made it.
 import { takeEmptyResults } from '../guarantee/system/empty-results.ts';
 import { type Check, type GivenCheck, inSequence } from '../guarantee/given.ts';
 import { randomRuns } from '../guarantee/system/random-runs.ts';
@@ -63,7 +65,8 @@ export function fuzzing<P extends Makers, C extends Makers = {}>(
         tacticOf(stored) === 'steered run' ? turnLists : check.lists.slice(-stored.length),
       runs: ownRuns,
       unseen,
-      // Without a budget, percentages were written for plain runs. A small budget may have none of those.
+      // A test without a budget has coverage percentages that were written for plain runs, so only those count. With a
+      // budget, all runs count, because a small budget may include no plain run.
       countsForCoverage: (stored) => hasBudget || tacticOf(stored) === 'plain run',
       *chooseRuns(seed, askedRuns) {
         plan = planFor(system, options, seed, askedRuns);
@@ -93,7 +96,10 @@ export function fuzzing<P extends Makers, C extends Makers = {}>(
   });
 }
 
-/** `askedRuns` replaces the budget and any exact counts. A tactic that the options turn off stays off. */
+/**
+ * Plans a search. `askedRuns` replaces the budget and any exact counts, but a tactic that the options turn off stays
+ * off.
+ */
 function planFor(
   system: AnySystem,
   options: FuzzingOptions,
@@ -105,7 +111,8 @@ function planFor(
     askedRuns && runs > 0 ? Infinity : runs,
   ]);
   const budget = askedRuns ?? options.budget;
-  // A stored run is played again after the code is mended, and `eventually` may then count on each call.
+  // Shrinking mustn't remove calls that `eventually` relies on, or the stored run would still fail once the code is
+  // mended.
   const keepsAllCalls = system.eventually !== undefined;
   return new SearchPlan(
     system,
@@ -114,7 +121,10 @@ function planFor(
   );
 }
 
-/** A stored run has no field for its tactic. It's padded with empty lists instead, and their number names the tactic. */
+/**
+ * A stored run is an array of lists, such as its calls and its faults, and has no field for its tactic. So empty lists
+ * are put in front, until the array's length identifies the tactic.
+ */
 const STORED_LENGTHS: Readonly<Record<Tactic, number>> = {
   'steered run': 1,
   'plain run': 2,
@@ -124,7 +134,7 @@ const STORED_LENGTHS: Readonly<Record<Tactic, number>> = {
   'aimed storm': 6,
   'quorum storm': 8,
 };
-/** The stored runs of a guarantee's later checks begin after so many lists. */
+/** The number of lists that this check reserves. The stored runs of a guarantee's later checks begin after them. */
 const STORED_LISTS = 8;
 
 function toStored(tactic: Tactic, values: GeneratedLists): GeneratedLists {

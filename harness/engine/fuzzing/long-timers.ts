@@ -1,10 +1,14 @@
-// Notices the timers that runs are too short for, because the code behind them passes without being tested.
+// Warns about timers that are longer than the runs of a search. The code behind such a timer never runs, so it would
+// pass without being tested. plan.ts shows `LongTimers` its runs, and reports the warnings after a pass.
 import { count } from '../simulator/show.ts';
 import type { Simulation } from '../simulator/simulation.ts';
 import { checkLineIn, relativePath, whereIn } from '../simulator/stack.ts';
 import { CODES } from '../simulator/trace.ts';
 
-/** The timers that are running. Names may have ids and lengths have jitter, so a `kind` is a process and a rough length. */
+/**
+ * The timers that are running. A timer's name may contain an id, and its length may have jitter, so timers are grouped
+ * by `kind`: their process, and their length to the nearest power of two.
+ */
 export function runningTimers(world: Simulation) {
   const { trace } = world;
   return world.ids.flatMap((id) =>
@@ -25,9 +29,11 @@ function kindOf(process: string | undefined, ms: number): string {
 interface LongTimer {
   readonly process: string;
   readonly ms: number;
+  /** The source line that set the timer. */
   readonly line: string | undefined;
-  /** The number of runs in which it ran out, and of those that ended first. */
+  /** The number of runs in which the timer ran out. */
   reached: number;
+  /** The number of runs that ended while the timer was still running. */
   missed: number;
 }
 
@@ -39,7 +45,10 @@ export class LongTimers {
     this.#durationMs = durationMs;
   }
 
-  /** For the run setting of that name. It's called while the code that sets the timer is on the stack. */
+  /**
+   * The callback for `settings.onTimer`. It runs while the code that sets the timer is on the stack, so it finds the
+   * line.
+   */
   readonly onTimer = (process: string, ms: number): void => {
     if (ms < this.#durationMs || this.#byKind.has(kindOf(process, ms))) return;
     const { stack } = new Error('timer');
@@ -47,7 +56,7 @@ export class LongTimers {
     this.#byKind.set(kindOf(process, ms), { process, ms, line, reached: 0, missed: 0 });
   };
 
-  /** Counts a run that has ended. */
+  /** Counts which long timers a finished run has reached, and which it has missed. */
   add(world: Simulation): void {
     if (this.#byKind.size === 0) return;
     const { trace, ids, nowMs } = world;
@@ -86,5 +95,5 @@ export class LongTimers {
   }
 }
 
-/** A timer is hardly reached if so many runs miss it for each that gets to it. */
+/** A timer gets a warning if more than this many runs miss it for each run that reaches it. */
 const RARELY = 20;

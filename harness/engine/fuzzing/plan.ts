@@ -1,5 +1,6 @@
-// The one search behind `fuzz` and `fuzzing`. It plays a run without faults, then single faults, and then all tactics in
-// turn. The order doesn't depend on the budget, so a smaller budget plays the first runs of a larger one. The plan only
+// The search behind both `fuzz` and `fuzzing`. It has several tactics (tactics.ts), each of which makes runs in its own
+// way. It plays a run without faults, then single faults, and then interleaves all tactics according to their shares.
+// The order doesn't depend on the budget, so a smaller budget plays the first runs of a larger one. The plan only
 // chooses runs: its caller plays them, with or without `await`.
 import { DURATION_MS, randomRuns } from '../guarantee/system/random-runs.ts';
 import type { ChosenRuns, GeneratedLists } from '../guarantee/searching/random-search.ts';
@@ -29,11 +30,12 @@ type PlanOptions = FuzzingOptions & {
   readonly usualBudget?: number | undefined;
 } & Pick<SingleFaultOptions, 'seed' | 'keepsAllCalls' | 'seedForLostBodies'>;
 
-/** A tactic that hasn't ended. */
+/** The runs of a tactic that hasn't ended yet. */
 interface Stream {
   readonly tactic: Tactic;
   readonly trials: Iterator<Trial>;
   played: number;
+  /** Whether any process has been active in one of these runs. A tactic whose runs stay idle is dropped. */
   hasDoneAnything: boolean;
 }
 
@@ -47,9 +49,14 @@ export class SearchPlan {
   readonly #system: AnySystem;
   readonly #options: PlanOptions & { readonly durationMs: number };
   readonly #limits: RunLimits;
-  /** What the runs so far have shown. */
+  /**
+   * How the replicas work together, as far as the runs have shown. It decides the tactics' shares and the default
+   * budget.
+   */
   #replication: Replication = 'none';
+  /** The run that `events` has just played to its end. */
   #passedRun: RunSoFar | undefined;
+  /** Whether shrinking has to keep every call of the failing run. */
   #needsAllCalls = false;
 
   constructor(system: AnySystem, options: PlanOptions, limits = runLimitsFor(system, options)) {
@@ -93,7 +100,8 @@ export class SearchPlan {
       this.played++;
       const failure = yield [trial.values, trial.runSeed];
       if (failure) {
-        // Without one of its calls, right code might miss the goal of `eventually`, too. An invariant holds with any.
+        // Without one of its calls, even right code might miss the goal of `eventually`. But an invariant has to hold
+        // for any calls, so those of an unsafe run may be removed.
         this.#needsAllCalls = this.#options.keepsAllCalls || failure.how === 'stuck';
         return yield* shrinkTrial(trial, this.#needsAllCalls);
       }
@@ -113,7 +121,7 @@ export class SearchPlan {
     this.#passedRun = run;
   }
 
-  /** What a pass has left untested, in sentences. */
+  /** Sentences about what the search has left untested, to show after a pass. */
   warnings(): readonly string[] {
     return [...this.singleFaults.warnings, ...this.longTimers.warnings()];
   }
@@ -135,7 +143,7 @@ export class SearchPlan {
     return drawTrials(storms, storms.events.bind(storms), seed);
   }
 
-  /** The tactic that's furthest behind its share. */
+  /** The tactic that's furthest behind its share, and so plays next. Undefined when the search is over. */
   #whoseTurn(streams: ReadonlySet<Stream>): Stream | undefined {
     const isCounted = hasExactCounts(this.#options);
     if (!isCounted && this.played >= this.budget) return undefined;
@@ -174,9 +182,10 @@ function hasActivity(trace: Trace): boolean {
   return false;
 }
 
+/** Infers from a run's messages whether replicas talk to each other, or are asked by a broadcast. */
 function replicationIn(trace: Trace, replicas: readonly string[]): Replication {
   if (replicas.length === 0) return 'none';
-  // A database may answer several of its clients in one step.
+  // Responses don't count, because a database that answers several clients in one step would look like a broadcast.
   const sends = trace
     .all('send')
     .filter(
@@ -197,7 +206,9 @@ const ACTIVITIES = new Set([
   CODES.append,
   CODES.note,
 ]);
-/** So many single faults come before any random run. A replicated system is built to survive one, so it gets few. */
+/**
+ * The number of single faults before any random run. A replicated system is built to survive one fault, so it gets few.
+ */
 const FIRST_SINGLE_FAULTS = { none: 100, peers: 10, quorums: 10 };
-/** So many runs of a tactic show what kind of thing it does. */
+/** The number of a tactic's first runs that show whether it's of any use, and how the system is replicated. */
 const TRIAL_PERIOD = 20;

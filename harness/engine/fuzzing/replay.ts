@@ -1,4 +1,4 @@
-// Plays a stored run, without the tactic that made it.
+// Replays a stored counterexample of `fuzz` or `fuzzing`, without searching.
 import { DURATION_MS, randomRuns, type RandomRunOptions } from '../guarantee/system/random-runs.ts';
 import { StormRuns } from '../guarantee/system/storm-runs.ts';
 import type { AnySystem } from '../guarantee/system.ts';
@@ -7,6 +7,7 @@ import { steeredEvents } from './steered-runs.ts';
 import type { Tactic } from './tactics.ts';
 import type { Trial } from './trial.ts';
 
+/** Returns the function that plays the stored values of a run that this tactic made. All storms are replayed alike. */
 export function replayerOf(
   tactic: Tactic,
   system: AnySystem,

@@ -1,8 +1,10 @@
-// Shrinks a failing trial: first as its tactic does, and then by removing the calls and faults that are still needless.
+// Shrinks a failing run of a fuzzing search. Its own tactic shrinks it first. A last pass then removes single calls and
+// faults for as long as the run still fails.
 import type { Fault } from '../faults/plan.ts';
 import type { ChosenRuns, GeneratedLists } from '../guarantee/searching/random-search.ts';
 import type { Trial } from './trial.ts';
 
+/** Yields smaller runs to play. Each `yield` gets back that run's failure, or undefined if it passed. */
 export function* shrinkTrial(trial: Trial, needsAllCalls: boolean): ChosenRuns {
   const { runSeed } = trial;
   let { values } = trial;
@@ -22,6 +24,7 @@ export function* shrinkTrial(trial: Trial, needsAllCalls: boolean): ChosenRuns {
   }
 }
 
+/** Yields the variants of a run that lack one call or one fault. */
 function* withOneItemLess(
   [calls = [], plan]: GeneratedLists,
   needsAllCalls: boolean,
@@ -32,7 +35,8 @@ function* withOneItemLess(
   for (let i = needsAllCalls ? 0 : calls.length; i-- > 0;) yield [calls.toSpliced(i, 1), faults];
   for (const i of faults.keys()) yield [calls, faults.toSpliced(i, 1)];
   if (faults.length > MAX_RETARGETED_FAULTS) return;
-  // A fault may only serve to cause a retry, which moves a message to the place that another fault strikes.
+  // A fault may only serve to cause a retry, which gives a later message the number that another fault hits. So it can
+  // go if that other fault is moved to an earlier message or effect.
   for (const i of faults.keys()) {
     const rest = faults.toSpliced(i, 1);
     for (const [j, fault] of rest.entries())
@@ -48,9 +52,9 @@ function* withEarlierTargets(fault: Fault): Iterable<Fault> {
   }
 }
 
-/** A search allows a few hundred tries more, which the last removals need. */
+/** The most tries for the tactic's own shrinking. The search's limit is higher, which leaves some for the last pass. */
 const TACTIC_TRIES = 850;
-/** The tries grow with the square of the faults. */
+/** Faults are only moved in a run with at most this many, because the tries grow with the square of their number. */
 const MAX_RETARGETED_FAULTS = 4;
-/** A retry repeats about so many messages of one link. */
+/** How far a fault is moved at most. A retry repeats about this many messages of one link. */
 const MAX_SHIFT = 8;

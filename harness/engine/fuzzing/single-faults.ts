@@ -1,4 +1,7 @@
-// Systematic fault injection: plays small workloads without faults, and then again with each fault that could strike them.
+// Systematic fault injection, one of the tactics in plan.ts. It plays a small workload without faults, as a baseline,
+// and lists each fault that could have struck that run (fault-points.ts). Then it repeats the run once for each of
+// those faults. There are several baselines, because a bug may need its calls to come alone, to overlap, or to come
+// apart.
 import type { FaultPlan } from '../faults/plan.ts';
 import { allowsRejection } from '../guarantee/system/rejections.ts';
 import { StormRuns } from '../guarantee/system/storm-runs.ts';
@@ -11,9 +14,10 @@ import { type Arrangement, byMethod, type Calls, overlapping, smallWorkload } fr
 
 interface PlannedRun {
   readonly values: readonly [Calls, FaultPlan];
+  /** How this run's calls were made from the workload. Shrinking arranges a smaller workload in the same way. */
   readonly arrange: Arrangement;
   readonly runSeed: number;
-  /** Whether it has all calls of the system's lists. `eventually` may count on each, so it only judges such a run. */
+  /** Whether the run has all calls of the workload. `eventually` may count on each, so it only judges such a run. */
   readonly hasAllCalls: boolean;
 }
 
@@ -21,9 +25,9 @@ export interface SingleFaultOptions {
   readonly seed: number;
   readonly durationMs: number;
   readonly maxFaultMs?: number | undefined;
-  /** No run may lack a call of its workload. */
+  /** Leaves out the baselines in which one call comes alone. */
   readonly keepsAllCalls?: boolean;
-  /** Where there's HTTP: a seed with which so much of a lost response's body arrives. */
+  /** For systems with HTTP: finds a run seed with which none or half of a lost response's body still arrives. */
   readonly seedForLostBodies?: (part: 'none' | 'half', seed: number) => number;
 }
 
@@ -35,6 +39,7 @@ export class SingleFaults {
   readonly warnings = new Set<string>();
   readonly #system: AnySystem;
   readonly #options: SingleFaultOptions;
+  /** The generated workload that all baselines are made from. */
   #drawn!: ReturnType<typeof smallWorkload>;
   /**
    * A trial's rank counts the earlier trials that strike the same kind of message or step. Low ranks run first, so that
@@ -42,6 +47,7 @@ export class SingleFaults {
    */
   readonly #planned: { readonly trial: PlannedRun; readonly rank: number }[] = [];
   readonly #timesSeen = new Map<string, number>();
+  /** The baselines that have been played, as text, because two arrangements of the calls may come out the same. */
   readonly #workloads = new Set<string>();
   #baselines = 0;
   #isAllPlanned = false;
@@ -55,7 +61,10 @@ export class SingleFaults {
     this.#options = options;
   }
 
-  /** Yields the runs to try, small workloads first. Play each before you ask for the next, which depends on what happened. */
+  /**
+   * Yields the runs to try, small workloads first. Play each before you ask for the next, which depends on what
+   * happened.
+   */
   *trials(maxFaults: number): Generator<Trial> {
     const { seed, durationMs, keepsAllCalls } = this.#options;
     const pauseMs = Math.ceil(durationMs / 20);
@@ -108,7 +117,8 @@ export class SingleFaults {
       runSeed: seedForLostBodies('none', seed),
       hasAllCalls,
     };
-    // A right call may give up unless another comes soon, as it does in random runs.
+    // A call of right code may give up unless another call comes soon, as one does in random runs. So a rejection is
+    // only a failure if the calls overlap.
     yield this.#prepare(baseline, timing !== 'overlapping');
     if (this.#excusedRejection !== undefined) {
       this.warnings.add(
@@ -136,6 +146,7 @@ export class SingleFaults {
     }
   }
 
+  /** Makes a planned run playable. With `excusesRejections`, a call that rejects ends the run without failing it. */
   #prepare(trial: PlannedRun, excusesRejections = false): Trial {
     if (trial.values[1].length === 0) this.#baselines++;
     const system = { ...this.#system };
@@ -160,6 +171,7 @@ export class SingleFaults {
     };
   }
 
+  /** Passes on a run's events, remembers the run, and ends it at an excused rejection. */
   *#watch(events: Iterable<RunSoFar>): Iterable<RunSoFar> {
     this.#excusedRejection = undefined;
     for (const run of events) {

@@ -15,6 +15,10 @@ import { SystemStage } from './system-stage.ts';
 import { shrinkPart, type Trial } from './trial.ts';
 import { byMethod } from './workload.ts';
 
+/**
+ * Yields trials without end. The adversary invents a trial's turns while it's first played, and later plays repeat
+ * them.
+ */
 export function* steeredTrials(
   system: AnySystem,
   options: RandomRunOptions,
@@ -60,8 +64,8 @@ export function* steeredEvents(
   source?: (stage: SystemStage) => Iterable<Turn>,
 ): Iterable<RunSoFar> {
   const stage = new SystemStage(system, maxFaultMs);
-  // The lines are written on demand: most failing runs are only steps of shrinking, and a failure behind an `await`
-  // doesn't pass through here.
+  // The turns are only put into words on demand: most failing runs are just steps of shrinking, and a failure behind an
+  // `await` doesn't pass through here.
   stage.world.trace.describeTurns = () => describeTurns(stage);
   yield* play(system, [], stage.pacerFor(source?.(stage) ?? (turns as Turn[])), unseen);
 }
@@ -74,5 +78,5 @@ function largeWorkload(system: AnySystem, seed: number): readonly MethodCall[] {
     .map(({ id, method, argument }) => ({ id, method, argument }));
 }
 
-/** Generating a workload takes about as long as playing a run. */
+/** Several runs share a workload, because generating one takes about as long as playing a run. */
 const RUNS_PER_WORKLOAD = 8;

@@ -1,6 +1,7 @@
-// Plays turns on any system, with only the faults that its test lists. A message that a turn leaves out is delayed, maybe
-// beyond the run's end. A timer is only late while its process is paused, so it runs out before that process does anything
-// else. Without 'pause', no timer is late.
+// The `TurnExecutor` of steered runs (steered-runs.ts). It plays the adversary's turns on any system, and may only use
+// the faults that the system's test lists. So a message that a turn leaves out counts as delayed, maybe beyond the
+// run's end. A timer may only be late while its process counts as paused, so it runs out before that process does
+// anything else. If 'pause' isn't among the faults, no timer is late.
 import type { Draw } from '../faults/lists.ts';
 import { type AnySystem, labelOf, type MethodCall, replicasOf } from '../guarantee/system.ts';
 import type { Pacer, TimedCall } from '../guarantee/system/system-run.ts';
@@ -19,7 +20,7 @@ export class SystemStage extends TurnExecutor {
   readonly seesAnswers = false;
   readonly #mayPause: boolean;
   readonly #mayDuplicate: boolean;
-  /** The whole run is one outage, so it ends when that has lasted as long as it may. */
+  /** When the run ends. The whole run counts as one outage, so it may last no longer than `maxFaultMs`. */
   readonly #endMs: number;
   /** The processes that aren't replicas, such as clients. */
   readonly #outsiders: readonly ProcessId[];
@@ -39,7 +40,7 @@ export class SystemStage extends TurnExecutor {
     this.#outsiders = this.world.ids.filter((id) => !this.servers.includes(id));
   }
 
-  /** Plays these turns, one event in each step. */
+  /** Returns a `Pacer` that plays these turns, one event for each call of its `step`. */
   pacerFor(turns: Iterable<Turn>): Pacer {
     const steps = this.#playAll(turns);
     let stepsLeft = MAX_STEPS;
@@ -52,7 +53,10 @@ export class SystemStage extends TurnExecutor {
     };
   }
 
-  /** Gives each request of new turns a call, for its server or for a client. The calls of one method keep their order. */
+  /**
+   * Fills in the calls of newly generated turns. Each request takes a call of the workload that's for the turn's server
+   * or for a client. `methods` has one list for each method, whose calls keep their order.
+   */
   *withCalls(turns: Iterable<Turn>, methods: readonly MethodCall[][], draw: Draw): Iterable<Turn> {
     const nextCall = (server: ProcessId) => {
       const fitting = methods.filter(
@@ -67,6 +71,7 @@ export class SystemStage extends TurnExecutor {
     }
   }
 
+  /** The answers of an unknown system can't be recognized, so every request counts as answered. */
   isAnswered(): boolean {
     return true;
   }
@@ -134,6 +139,7 @@ export class SystemStage extends TurnExecutor {
     const { setBy } = timer;
     const machine = world.machines[world.trace.whereAt(setBy)] as Machine;
     yield* this.#catchUp(machine, world.dueMs(timer));
+    // Catching up may have cancelled this timer, or set it again.
     if (timer.setBy !== setBy) return;
     world.waitFor(timer);
     yield* this.settle();
@@ -155,7 +161,10 @@ export class SystemStage extends TurnExecutor {
     for (const turn of turns) yield* this.steps(turn);
   }
 
-  /** Plays what has to happen before a machine does something at this time, or now if that's later. */
+  /**
+   * Fires the timers that mustn't be late when `machine` acts at `atMs`, or now if that's later: its own, or those of
+   * all processes if none may pause. It ends the run if that time is past the limit.
+   */
   *#catchUp(machine: Machine, atMs: number): PausableRun {
     const { world } = this;
     const untilMs = Math.max(world.nowMs, atMs);
@@ -184,7 +193,7 @@ export class SystemStage extends TurnExecutor {
   }
 }
 
-/** A run ends after so many events. Most have a tenth of them. */
+/** The most events in a run. Most runs have a tenth of that. */
 const MAX_STEPS = 2_000;
-/** In a free turn, so many timers of the group run out. That's enough for an election and a few heartbeats. */
+/** How many of the group's timers run out in a free turn. That's enough for an election and a few heartbeats. */
 const FREE_TIMEOUTS = 4;

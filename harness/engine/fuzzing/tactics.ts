@@ -1,15 +1,19 @@
-// The tactics of a search, and how many runs each gets. SEARCHES.md says what each is for.
+// Lists the tactics of a fuzzing search (plan.ts), which are its ways of making runs, and decides how many runs each
+// gets. Usually they share one `budget`, but options can also give them exact counts. SEARCHES.md says what each is
+// for.
 import type { RandomRunOptions } from '../guarantee/system/random-runs.ts';
 import { type AnySystem, methodsOf, refuse, replicasOf } from '../guarantee/system.ts';
 import { SINGLE_FAULTS } from './fault-points.ts';
 
 /**
- * How a system's replicas work together. `peers` talk to each other, as in Raft. `quorums` are asked by one broadcast, as
- * Paxos's acceptors are. Copies of a service that only share a database count as `none`.
+ * How a system's replicas work together. `peers` talk to each other, as in Raft. `quorums` are asked by one broadcast,
+ * as Paxos's acceptors are. Copies of a service that only share a database count as `none`.
  */
 export type Replication = 'none' | 'peers' | 'quorums';
 
-/** Each tactic's number of runs in one round of a search. `npm run bench bugs` shows what each finds in a CPU second. */
+/**
+ * Each tactic's number of runs in one round of a search. `npm run bench bugs` shows what each finds in a CPU second.
+ */
 export const SHARES = {
   'run without faults': { none: 1, peers: 1, quorums: 1 },
   'single fault': { none: 2, peers: 1, quorums: 1 },
@@ -25,7 +29,7 @@ export type Tactic = keyof typeof SHARES;
 /** The default number of runs. The bugs of a replicated system need more faults in a row, so they're rarer. */
 export const BUDGETS = { none: 3_000, peers: 8_000, quorums: 8_000 } as const;
 
-/** The options that came before `budget`. Each gives one tactic an exact number of runs. */
+/** The options that give one tactic an exact number of runs, in place of a shared `budget`. */
 export const COUNTED = {
   runs: 'plain run',
   storms: 'storm',
@@ -41,7 +45,11 @@ export type FuzzingOptions = RandomRunOptions & {
 /** The most runs that each tactic may play. Infinity leaves that to the budget. */
 export type RunLimits = Readonly<Record<Tactic, number>>;
 
-/** @throws RuleBroken if the options ask for a tactic that doesn't fit the system */
+/**
+ * Works out each tactic's limit. It's 0 for a tactic that's turned off, or for which the system lacks what it needs.
+ *
+ * @throws RuleBroken if the options ask for a tactic that doesn't fit the system
+ */
 export function runLimitsFor(system: AnySystem, options: FuzzingOptions): RunLimits {
   const { faults = [] } = system;
   const hasReplicas = replicasOf(system).length > 0;
@@ -54,7 +62,8 @@ export function runLimitsFor(system: AnySystem, options: FuzzingOptions): RunLim
   const { runs = isCounted ? COUNTED_RUNS : Infinity } = options;
   const { storms = isCounted ? runs : Infinity } = options;
   const { aimedStorms = hasCallsAndFaults ? storms : 0 } = options;
-  // A count of 0 also turns off the tactics of later versions: tests use it to keep the search that they were written for.
+  // A count of 0 also turns off the tactics that later releases added, so that a test can keep the search that it was
+  // written for.
   const { quorumStorms = hasQuorums && options.aimedStorms !== 0 ? storms : 0 } = options;
   const isOlder =
     runs === 1 || [options.storms, options.aimedStorms, options.quorumStorms].includes(0);
@@ -89,6 +98,9 @@ export function hasExactCounts(options: FuzzingOptions): boolean {
   return options.budget === undefined && names.some((name) => options[name] !== undefined);
 }
 
+/** The default of `runs`, if only other tactics have exact counts. */
 const COUNTED_RUNS = 1_000;
-/** Beyond so many, most faults hit one more heartbeat or poll. */
+/**
+ * The default limit on single faults, with exact counts. Beyond it, most faults just hit one more heartbeat or poll.
+ */
 const COUNTED_SINGLE_FAULTS = 250;

@@ -1,13 +1,17 @@
-// What the tactics of a search have in common: each is a stream of trials.
+// What the tactics of a fuzzing search (plan.ts) have in common. Each is a stream of trials, and a trial is one run
+// together with the functions that play it and shrink it.
 import fc from 'fast-check';
 import { xorshift128plus } from 'pure-rand/generator/xorshift128plus';
 import type { RandomRuns } from '../guarantee/system/random-runs.ts';
 import { RUN_SEEDS, type GeneratedLists } from '../guarantee/searching/random-search.ts';
 
-/** Yields smaller runs, and is told of each whether it still fails. */
+/** A generator of smaller runs. Each `yield` gets back whether that run still fails. */
 export type Shrinking<Run = GeneratedLists> = Generator<Run, unknown, boolean>;
 
-/** Shrinks a part of a run, and returns the smallest whole run that fails, if there's a smaller one. */
+/**
+ * Shrinks one part of a run, such as its calls. `toRun` makes a whole run of each smaller part. Returns the smallest
+ * run that still fails, or undefined if none does.
+ */
 export function* shrinkPart<Part>(
   smaller: Shrinking<Part>,
   toRun: (part: Part) => GeneratedLists,
@@ -24,15 +28,17 @@ export function* shrinkPart<Part>(
 
 /** One run of a search. A tactic's next trial may depend on how this one went. */
 export interface Trial {
-  /** Its calls and its faults, or in a steered run only its turns. Some tactics fill them while the run is first played. */
+  /**
+   * The run's calls and faults, or a steered run's turns. Some tactics fill these lists while the run is first played.
+   */
   readonly values: GeneratedLists;
   readonly runSeed: number;
-  /** Plays these values, or smaller ones. */
+  /** Plays the trial's values, or a shrunk version of them. */
   readonly events: RandomRuns['events'];
   readonly shrink: () => Shrinking;
 }
 
-/** The endless trials of a tactic that an arbitrary draws and shrinks. */
+/** Yields trials without end, for a tactic whose values a fast-check arbitrary generates and shrinks. */
 export function* drawTrials(
   arbitrary: fc.Arbitrary<GeneratedLists>,
   events: Trial['events'],

@@ -1,9 +1,14 @@
-// Most people's code writes no notes. So a turn's line also says how the fields changed that the failed invariant reads.
+// The counterexample of a steered run has a line for each turn, which says what came of it. Most people's code writes
+// no notes that could be quoted there. So the line also says how the turn changed the fields that the failed invariant
+// reads.
 import { changedFields, type StepChanges } from '../simulator/changes.ts';
 import type { Trace, TraceEvent } from '../simulator/trace.ts';
 import { differences } from '../story/changed.ts';
 
-/** As in `a, b log: added 7`. Equal changes of several processes are told once. It's empty unless the trace has changes. */
+/**
+ * Describes what a turn's events did to those fields, as in `a's and b's log: added 7`. Equal changes of several
+ * processes are told once. The text is empty unless the trace has recorded changes.
+ */
 export function describeChanges(
   { changes, fieldsRead }: Trace,
   events: readonly TraceEvent[],

@@ -5,8 +5,9 @@ import { refuse } from '../guarantee/system.ts';
 import type { Trace } from '../simulator/trace.ts';
 
 /**
- * Judges a tour's runs by the invariant of a `fuzzing`, so that a challenge is the test's own property. A tour has other
- * processes and calls than that test, so the invariant may only read `messagesIn` and `notesIn`.
+ * Returns a function that judges a trace by the invariant of a `fuzzing` check, and returns the violation's sentence,
+ * if any. A tour uses it, so that its challenge is to break the test's own property. A tour has other processes and
+ * calls than that test, so the invariant may only read `messagesIn` and `notesIn`.
  */
 export function violationOf(property: Check): (trace: Trace) => string | undefined {
   const invariant = property?.kind === 'given' ? property.system?.invariant : undefined;

@@ -1,4 +1,5 @@
-// The calls of the runs that don't draw their own.
+// A workload is the list of client calls in a run. This file picks and arranges the small one that the run without
+// faults and the single faults use. The random tactics draw their own.
 import { workloads } from '../guarantee/system/random-runs.ts';
 import type { AnySystem, MethodCall } from '../guarantee/system.ts';
 import type { TimedCall } from '../guarantee/system/system-run.ts';
@@ -8,7 +9,9 @@ export type Calls = readonly TimedCall[];
 /** Picks calls from a workload, and gives them their times. */
 export type Arrangement = (calls: Calls) => Calls;
 
-/** Of some generated workloads, the shortest of those that call the most methods, with two calls if possible. */
+/**
+ * Generates some workloads, and returns the shortest of those that call the most methods, with two calls if possible.
+ */
 export function smallWorkload(system: AnySystem, seed: number, durationMs: number) {
   const variety = (calls: Calls) => byMethod(calls).length + Math.min(calls.length, 2);
   const drawn = drawValues(workloads(system, Math.ceil(durationMs / 20)), seed);
@@ -17,13 +20,13 @@ export function smallWorkload(system: AnySystem, seed: number, durationMs: numbe
   );
 }
 
-/** The calls as they were drawn, but from 0 ms on. */
+/** Keeps the calls as close together as they were drawn, but moves them so that the first comes at 0 ms. */
 export function overlapping(calls: Calls): Calls {
   const firstMs = Math.min(...calls.map(({ atMs }) => atMs));
   return calls.map((call) => ({ ...call, atMs: call.atMs - firstMs }));
 }
 
-/** One list for each method of each process. */
+/** Groups calls into one list for each method of each process. */
 export function byMethod<Call extends MethodCall>(calls: readonly Call[]): Call[][] {
   const lists = new Map<string, Call[]>();
   for (const call of calls) {
@@ -33,5 +36,5 @@ export function byMethod<Call extends MethodCall>(calls: readonly Call[]): Call[
   return [...lists.values()];
 }
 
-/** Among so many workloads, there's nearly always one that calls every method. */
+/** How many workloads to choose from. Among these, there's nearly always one that calls every method. */
 const SAMPLES = 20;

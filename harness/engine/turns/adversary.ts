@@ -1,10 +1,10 @@
-// Generates one test run for a replicated service, without knowing its protocol. Each choice depends on what the servers
-// have done so far. At any time the adversary drives one server, which can reach only some peers. That server need not be the
-// protocol's leader: driving it is how the adversary tries to make it one.
+// Generates one test run for a replicated service, without knowing its protocol. Each choice depends on what the
+// servers have done so far. At any time the adversary drives one server, which can reach only some peers. That server
+// need not be the protocol's leader: driving it is how the adversary tries to make it one.
 //
-// A run has two main phases. A random walk lets rival servers take over from each other, and interrupts them. Then an audit
-// sends the requests that would show any damage to a client, because only the answers to clients are judged. Some runs
-// then audit progress, too: the open requests have to be answered although no new one comes.
+// A run has two main phases. A random walk lets rival servers take over from each other, and interrupts them. Then an
+// audit sends the requests that would show any damage to a client, because only the answers to clients are judged. Some
+// runs then audit progress, too: the open requests have to be answered although no new one comes.
 import type { Draw } from '../faults/lists.ts';
 import type { ProcessId } from '../simulator/process.ts';
 import { Moves, type Turns } from './moves.ts';
@@ -36,7 +36,7 @@ export class Adversary {
     this.#rival = this.#moves.driven;
   }
 
-  /** Yields the turns of one run. */
+  /** Yields the turns of one run. Play each before you ask for the next, which depends on what happened. */
   *turns(): Turns {
     const moves = this.#moves;
     const { bulk } = this.#options;
@@ -52,6 +52,10 @@ export class Adversary {
       yield* this.#auditProgress();
   }
 
+  /**
+   * The random phase of a run: a few moves, before each of which another server may take over or the partition may
+   * shift.
+   */
   *#walk(): Turns {
     const moves = this.#moves;
     const draw = this.#draw;
@@ -76,8 +80,8 @@ export class Adversary {
       if (isTakeover && moves.oneIn(odds.minorityRequests))
         yield* this.#askMinority(draw.pick([1, 1, 2, 4, 4]));
       if (!moves.oneIn(odds.redeliveries)) continue;
-      // After an answer, old messages may make a peer drop what it has acknowledged. Before an answer, the driven server
-      // may take them for the replies that it waits for.
+      // After an answer, old messages may make a peer drop what it has acknowledged. Before an answer, the driven
+      // server may take them for the replies that it waits for.
       const hasPeersWithAnswer = this.#stage.answerer !== undefined && moves.reachable.length > 0;
       yield* moves.redeliverOldMessages(
         draw.pick(moves.oneIn(4) ? servers : hasPeersWithAnswer ? moves.reachable : [moves.driven]),
@@ -111,17 +115,20 @@ export class Adversary {
     }
   }
 
+  /** Fills the log with a random number of writes, in one free turn. */
   *#writeMany(): Turns {
     const { bulk = USUAL_BULK } = this.#options;
     const most = Math.ceil(bulk * this.#draw.pick([0.25, 0.5, 0.5, 1]));
     yield* this.#moves.runFreely('write', this.#draw.integer(1, most));
   }
 
-  /** Drives another server: mostly one that was cut off, with a majority that overlaps the last one as little as it can. */
+  /**
+   * Drives another server: mostly one that was cut off, with a majority that overlaps the last one as little as it can.
+   */
   *#takeOver(): Turns {
     const moves = this.#moves;
     const { driven: who, peersForMajority } = moves;
-    // A server without rivals can only take over from its earlier life.
+    // A lone server has no rival, so the closest thing to a takeover is a restart.
     if (peersForMajority === 0)
       return void (moves.oneIn(this.#odds.peerRestarts) && (yield* moves.restart(who)));
     const outsiders = moves.outsiders();
@@ -146,7 +153,10 @@ export class Adversary {
     for (const id of moves.reachable) yield* moves.restart(id);
   }
 
-  /** A majority has to answer. Then a server that was left out gets each chance to contradict it. */
+  /**
+   * Turns off most faults, and makes the requests that would show a client any damage that the walk has done. First a
+   * majority has to answer. Then a server that was left out gets every chance to contradict that answer.
+   */
   *#audit(): Turns {
     const moves = this.#moves;
     const odds = this.#odds;
@@ -211,7 +221,10 @@ export class Adversary {
     yield* this.#finishOpenRequests();
   }
 
-  /** A majority runs freely, without a new request, until all are answered. The server that answers is driven next. */
+  /**
+   * Lets a majority run freely, without a new request, until all open ones are answered. The server that answers is
+   * driven next.
+   */
   *#finishOpenRequests(): Turns {
     const moves = this.#moves;
     const stage = this.#stage;
@@ -233,7 +246,7 @@ export class Adversary {
     }
   }
 
-  /** Returns whether the driven server gets a request answered. */
+  /** Tries to get a request answered by the driven server. Returns whether that worked. */
   *#getAnswer(): Turns<boolean> {
     const moves = this.#moves;
     moves.deliveriesLeft = Infinity;
@@ -241,7 +254,7 @@ export class Adversary {
     return moves.deliveriesLeft <= 0 || (yield* moves.lead(true));
   }
 
-  /** The driven server is asked while only a minority hears it. */
+  /** Sends the driven server requests while it can only reach a minority. */
   *#askMinority(times: number): Turns {
     const moves = this.#moves;
     moves.reachable = moves.addRandomPeers([], moves.peersForMajority - 1);
@@ -269,14 +282,21 @@ export class Adversary {
   }
 }
 
-/** The number of moves in a walk is drawn from these. */
+/**
+ * The number of moves in a walk is drawn from these. A duel (see odds.ts) is a shorter walk of nothing but takeovers.
+ */
 const MOVES = [4, 5, 6, 7, 8, 9, 10, 11];
 const DUEL_MOVES = [2, 3, 3, 4, 4, 5];
-/** An audit repeats up to so many writes. Most runs have no more. */
+/** The most writes that an audit repeats. Most runs have no more than that. */
 const AUDITED_WRITES = 6;
-/** One in so many runs audits progress. Its free turns take much work, which the search for wrong answers then lacks. */
+/**
+ * Only one in this many runs audits progress, because its free turns take work away from the search for wrong answers.
+ */
 const RUNS_PER_PROGRESS_AUDIT = 12;
-/** The writes that a long run begins with take as long as a few walks, so several share them. */
+/**
+ * The number of walks in a run that begins with `bulk` writes. Those take as long as a few walks, so several share
+ * them.
+ */
 const LONG_RUN_WALKS = 3;
 /** The most writes of a free turn, unless the options have their own `bulk`. */
 const USUAL_BULK = 16;

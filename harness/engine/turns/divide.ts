@@ -1,5 +1,5 @@
-// Summarises the trace of an ordinary simulation in a few numbered sections, which the screen calls turns. Each begins at a
-// request or a fault, and says what came of it. A run of thousands of events then fits on one screen.
+// Summarises the trace of an ordinary simulation in a few numbered sections, which the screen calls turns. Each begins
+// at a request or a fault, and says what came of it. A run of thousands of events then fits on one screen.
 import { list } from '../scripted/wording.ts';
 import { count } from '../simulator/show.ts';
 import type { Trace } from '../simulator/trace.ts';
@@ -12,14 +12,18 @@ export interface Division extends Pick<Service, 'says'> {
   readonly maxLatencyMs: number;
 }
 
-/** The entries of a turn. `to` is the first one after them. */
+/**
+ * The trace entries of one turn, from the index `from` up to but not including `to`, and the incidents that begin it.
+ */
 interface Span {
   readonly from: number;
   readonly to: number;
   readonly incidents: readonly Incident[];
 }
 
-/** Returns the function for a formatter's `divides`. Its `marks` are the indexes of the events that show the failure. */
+/**
+ * Returns the function for a formatter's `divides`. Its `marks` are the indexes of the events that show the failure.
+ */
 export function atRequestsAndFaults({ says, maxLatencyMs }: Division) {
   return (trace: Trace, marks: readonly number[]): NonNullable<Trace['turns']> => {
     const spans = spansOf(trace, incidentsIn(trace, maxLatencyMs));
@@ -37,7 +41,7 @@ export function atRequestsAndFaults({ says, maxLatencyMs }: Division) {
   };
 }
 
-/** Incidents share a span if no message arrived and no timer ran out between them. */
+/** Splits a trace at its incidents. They share a span if no message arrived and no timer ran out between them. */
 function spansOf(trace: Trace, all: readonly Incident[]): readonly Span[] {
   const hasRun = (from: number, to: number) =>
     trace.events.slice(from, to).some(({ kind }) => kind === 'deliver' || kind === 'timeout');
@@ -55,7 +59,10 @@ function spansOf(trace: Trace, all: readonly Incident[]): readonly Span[] {
   }));
 }
 
-/** Joins neighbours: plain requests first, then faults, and last of all the marked turns and the final one. */
+/**
+ * Merges neighbouring spans until at most `MAX_TURNS` are left. A span that begins with a request is merged into its
+ * predecessor first, then one that begins with a fault, and last of all the marked spans and the final one.
+ */
 function joinSpans(all: readonly Span[], marks: readonly number[]): readonly Span[] {
   const end = all.at(-1)?.to ?? 0;
   const matters = ({ from, to }: Span) => to === end || marks.some((it) => it >= from && it < to);
@@ -98,15 +105,15 @@ function describeIncidents(
   });
 }
 
-/** Of too many items, the first and the last ones. */
+/** Joins items with commas. If there are more than `most`, those after the first give way to `… 3 more`. */
 function abridged(items: readonly string[], most: number): string {
   const gone = items.length - most + 1;
   return (gone > 1 ? items.toSpliced(1, gone, `… ${gone} more`) : items).join(', ');
 }
 
 const VERBS = { crash: 'crashes', restart: 'restarts', pause: 'pauses', resume: 'resumes' };
-/** So many fit into a window of 24 rows, with the sentence and the timers of five servers. */
+/** This many turns fit into a window of 24 rows, along with the failure's sentence and the timers of five servers. */
 const MAX_TURNS = 8;
-/** These keep a turn within about three lines. */
+/** The most incidents and requests that a turn names, which keeps it within about three lines. */
 const MAX_INCIDENTS = 6;
 const MAX_NAMED = 3;

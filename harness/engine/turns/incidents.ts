@@ -1,10 +1,12 @@
+// Finds the requests and the faults in the trace of an ordinary simulation, and puts the faults into words. divide.ts
+// begins a section of its summary at each of these incidents.
 import { typeOf } from '../simulator/message-pattern.ts';
 import { LOST } from '../simulator/network.ts';
 import { count } from '../simulator/show.ts';
 import type { Trace, TraceEvent } from '../simulator/trace.ts';
 import { CLIENTS } from './turn.ts';
 
-/** What a test did to a cluster with real timers: a request, a fault, or the end of a fault. */
+/** What a test did to a cluster: a request, a fault, or the end of a fault. `from` is its first index in the trace. */
 export type Incident = { readonly from: number } & (
   | { readonly kind: 'request'; readonly server: string; readonly message: unknown }
   | { readonly kind: 'crash' | 'restart' | 'pause' | 'resume'; readonly server: string }
@@ -13,14 +15,16 @@ export type Incident = { readonly from: number } & (
 
 type Carried = Extract<TraceEvent, { kind: 'send' | 'deliver' | 'lose' }>;
 
-/** The incidents of a finished run, oldest first. A message that took more than `maxLatencyMs` was delayed by a fault. */
+/**
+ * The incidents of a finished run, oldest first. A message that took more than `maxLatencyMs` was delayed by a fault.
+ */
 export function incidentsIn(trace: Trace, maxLatencyMs: number): readonly Incident[] {
   const { events } = trace;
   const endMs = events.at(-1)?.at ?? 0;
   const arrivals = firstByCause(trace.all('deliver'));
   const losses = firstByCause(trace.all('lose'));
   const pauses = events.filter(({ kind }) => ['pause', 'resume', 'crash'].includes(kind));
-  /** A message that waits for a paused process isn't a fault of its own. */
+  /** Whether a fault has delayed a message until `untilMs`. Waiting for a paused process isn't a fault of its own. */
   const isDelayed = ({ to, at: sentMs }: Carried, untilMs: number) =>
     untilMs - sentMs > maxLatencyMs &&
     pauses.findLast(({ process, at }) => process === to && at < untilMs)?.kind !== 'pause';
@@ -68,6 +72,7 @@ export function incidentsIn(trace: Trace, maxLatencyMs: number): readonly Incide
   });
 }
 
+/** Maps the index of each cause, such as a send, to the first of these events that it caused. */
 function firstByCause<Event extends TraceEvent>(events: readonly Event[]) {
   return new Map(events.toReversed().map((event) => [event.cause, event]));
 }
@@ -76,7 +81,10 @@ function nameOf({ from, message }: Carried): string {
   return `${from === CLIENTS ? 'a client' : from}'s '${typeOf(message)}'`;
 }
 
-/** Undefined unless the crash followed an effect at once, and so may have cut a handler short. */
+/**
+ * Describes a crash that came right after a send or a disk operation, and so may have cut a handler short. Otherwise
+ * undefined.
+ */
 function crashAfter(last: TraceEvent | undefined, { process, at }: TraceEvent): string | undefined {
   if (last?.process !== process || last.at !== at) return undefined;
   const crashes = `${process} crashes right after`;

@@ -1,5 +1,5 @@
-// Interrupts a turn at a disk operation. Every design has to flush what it decides, so its flushes mark the steps of its
-// protocol, whatever its messages and timers are called.
+// Interrupts a turn at a disk operation. Every design has to flush what it decides, so its flushes mark the steps of
+// its protocol, whatever its messages and timers are called.
 import type { Machine } from '../simulator/machine.ts';
 import type { ProcessId } from '../simulator/process.ts';
 import type { Simulation } from '../simulator/simulation.ts';
@@ -33,7 +33,10 @@ export class Interrupter {
     this.victim = this.firstToFlush = undefined;
   }
 
-  /** Whether no more messages may arrive in this turn. After a crash, those that are under way still do. */
+  /**
+   * Whether the turn was interrupted without a crash, so no more messages arrive. After a crash, those under way still
+   * do.
+   */
   get hasCut(): boolean {
     return this.victim !== undefined && this.#planned?.loss === undefined;
   }
@@ -50,6 +53,7 @@ export class Interrupter {
     world.crashAfterEffect(machine.id, machine.effects);
   }
 
+  /** Whether the effect that just happened is of the kind that the interruption waits for (see `Interruption.at`). */
   #isMoment(at: Interruption['at'], effect: number, machine: Machine): boolean {
     if (at === 'flush') return effect === CODES.flush;
     if (at === 'write') return effect === CODES.write || effect === CODES.append;

@@ -1,6 +1,7 @@
-// The moves from which the adversary builds a test run, such as "let this server try to become the leader" or "deliver an
-// old message again". A move plays one turn or a few, and draws their faults. A turn is one event at one server, and the
-// exchange of messages that follows. Usually only that server's timers run. In a free turn, those of its peers run, too.
+// The moves from which the adversary builds a test run, such as "let this server try to become the leader" or "deliver
+// an old message again". A move plays one turn or a few, and draws their faults. A turn is one event at one server, and
+// the exchange of messages that follows. Usually only that server's timers run. In a free turn, those of its peers run,
+// too.
 //
 // Most moves act on the driven server, which can reach only some of its peers, as in a network partition.
 import type { Draw } from '../faults/lists.ts';
@@ -11,10 +12,13 @@ import type { Interruption, RequestKind, Turn } from './turn.ts';
 
 export type ServerIds = readonly ProcessId[];
 
-/** Yields turns. Each has to be played on the stage before the next is asked for. */
+/** Yields turns. The `TurnExecutor` has to play each before the next is asked for. */
 export type Turns<Result = void> = Generator<Turn, Result>;
 
 export class Moves {
+  /**
+   * The server that the adversary currently lets time out and sends requests to. It needn't be the protocol's leader.
+   */
   driven: ProcessId;
   /** The peers that the driven server can reach. */
   reachable: ServerIds = [];
@@ -27,8 +31,9 @@ export class Moves {
   readonly #draw: Draw;
   readonly #odds: Odds;
   readonly #options: AdversaryOptions;
+  /** Whether `#playAndProbe` has looked for a lost write, which it does once in a run. */
   #hasProbed = false;
-  /** False once a server's timeouts have got nothing done in this run. An election may need the timers of several servers. */
+  /** Whether one server's timeouts can get anything done. If not, an election probably needs the timers of several. */
   #isSteerable = true;
 
   constructor(stage: TurnExecutor, draw: Draw, odds: Odds, options: AdversaryOptions) {
@@ -73,7 +78,7 @@ export class Moves {
     return this.#stage.servers.filter((id) => id !== this.driven && !this.reachable.includes(id));
   }
 
-  /** Sends the driven server so many requests at once, and returns the turn's id. */
+  /** Sends the driven server `times` requests at once, and returns the turn's id. */
   *ask(kind = this.drawRequestKind(), times = 1): Turns<number> {
     return yield* this.playTurn(kind, times > 1 ? { times, atOnce: true } : NO_DETAILS);
   }
@@ -82,7 +87,7 @@ export class Moves {
     return this.oneIn(this.#odds.reads) ? 'read' : 'write';
   }
 
-  /** Up to so many writes arrive again, whether they have their answers or not: the last, a recent one, or any. */
+  /** Repeats up to `times` earlier writes, answered or not. Each is the last one, a recent one, or any. */
   *retry(times: number): Turns {
     const writes = this.#stage.turns.filter(({ act }) => act === 'write');
     for (let left = times; left > 0 && writes.length > 0 && this.deliveriesLeft > 0; left--) {
@@ -95,9 +100,9 @@ export class Moves {
   }
 
   /**
-   * Tries to make the driven server the leader, by letting it time out again and again while it can reach a majority. The
-   * protocol is unknown, so progress is guessed: more than one round trip suggests an election that was won, and less than one
-   * that the server is ignored. If that leads nowhere, the majority gets a free turn.
+   * Tries to make the driven server the leader, by letting it time out again and again while it can reach a majority.
+   * The protocol is unknown, so progress is guessed: more than one round trip suggests an election that was won, and
+   * less than one that the server is ignored. If that leads nowhere, the majority gets a free turn.
    *
    * @returns whether a request was made and answered
    */
@@ -144,7 +149,10 @@ export class Moves {
     return request === undefined || isOver() ? isAnswered() : yield* this.#leadFreely();
   }
 
-  /** A request that can't be sent again would be wasted on a server that doesn't lead yet. It counts as answered. */
+  /**
+   * `lead` for an executor that can't see answers or repeat requests. The request comes last, because it would be
+   * wasted on a server that doesn't lead yet. It counts as answered.
+   */
   *#leadThenAsk(): Turns<boolean> {
     yield* this.lead(false);
     if (this.deliveriesLeft > 0) yield* this.ask();
@@ -169,7 +177,10 @@ export class Moves {
     return stage.isAnswered(turn.id);
   }
 
-  /** Resumes the driven server's last interrupted exchange. Returns false if there's none, or usually if newer messages have reached it. */
+  /**
+   * Resumes the driven server's last interrupted exchange. Returns false if there's none, and usually also if newer
+   * messages have reached the server since.
+   */
   *resumeOwn(): Turns<boolean> {
     const { messages, inboxes } = this.#stage;
     const { driven: who, reachable } = this;
@@ -187,7 +198,9 @@ export class Moves {
     return true;
   }
 
-  /** Resumes a random interrupted exchange at an undelivered message, and drives its sender or its receiver from now on. */
+  /**
+   * Resumes a random interrupted exchange at an undelivered message, and drives its sender or its receiver from now on.
+   */
   *resumeAny(): Turns {
     const message = this.#drawRecentMessage(this.#stage.messages, false);
     if (message === undefined) return;
@@ -226,7 +239,9 @@ export class Moves {
       yield* this.#play(server, 'restart', this.oneIn(2) ? this.#groupWithout(server) : []);
   }
 
-  /** A majority has working timers and links until some requests are answered. The server that answers is driven next. */
+  /**
+   * A majority has working timers and links until some requests are answered. The server that answers is driven next.
+   */
   *runFreely(kind: RequestKind, times?: number): Turns {
     this.reachable = this.addRandomPeers(this.reachable, this.peersForMajority);
     const leavesOlder = !this.oneIn(8) || undefined;
@@ -260,21 +275,24 @@ export class Moves {
     return turn.id;
   }
 
-  /** True once in so many times. 0 is never. */
+  /** True with a probability of 1 in `times`. 0 means never. */
   oneIn(times: number): boolean {
     return times > 0 && this.#draw.chance(times);
   }
 
+  /** Drives another server of the same group from now on. */
   #handOver(server: ProcessId): void {
     this.reachable = this.#groupWithout(server);
     this.driven = server;
   }
 
+  /** The driven server and its reachable peers, except for `server`. */
   #groupWithout(server: ProcessId): ServerIds {
     if (server === this.driven) return this.reachable;
     return [this.driven, ...this.reachable].filter((id) => id !== server);
   }
 
+  /** Draws the disk operation, if any, at which a turn is cut or crashes. A preempted turn is always cut at a flush. */
   #drawInterruption(isPreempted: boolean): Interruption | undefined {
     const draw = this.#draw;
     const flushes = FLUSHES_PER_TAKEOVER * (this.reachable.length + 1);
@@ -304,6 +322,7 @@ export class Moves {
     return kinds.length > 0 ? draw.pick(draw.pick(kinds)) : undefined;
   }
 
+  /** Plays a `late` turn for this message. The turn names it by its turn, sender and type, which survive shrinking. */
   *#deliver(message: SentMessage, others: ServerIds): Turns {
     const inbox = this.#stage.inboxes.get(message.to) ?? [];
     let back = 0;
@@ -328,7 +347,10 @@ export class Moves {
     yield* this.#playAndProbe(this.#turn(who, act, others, details));
   }
 
-  /** If a majority's disks seem to lack an answered write, those servers restart and are asked, before anything repairs it. */
+  /**
+   * Plays a turn, and then looks for a lost write. If a majority's disks seem to lack the last answered write, those
+   * servers restart and get a read, before anything can repair the loss.
+   */
   *#playAndProbe(turn: Turn): Turns {
     const stage = this.#stage;
     const { keepsLastAnswer } = stage;
@@ -386,15 +408,15 @@ function isAlike(a: SentMessage, b: SentMessage): boolean {
 }
 
 const NO_DETAILS = {};
-/** The most timeouts that a server gets to have something done. */
+/** The most timeouts that `lead` gives a server to get something done. */
 const MAX_ROUNDS = 6;
-/** If so many timeouts make no server flush, the others' timers have to run, too. */
+/** If this many timeouts make no server flush, the others' timers have to run, too. */
 const FRUITLESS_ROUNDS = 3;
-/** A server flushes about so often until a new leader has its first answer: a promise, a log, and an entry. */
+/** About how often each server flushes before a new leader's first answer: for a promise, a log, and an entry. */
 const FLUSHES_PER_TAKEOVER = 3;
-/** About so many old messages are delivered again in one move, and twice as many in a thorough one. */
+/** About how many old messages are delivered again in one move. A thorough move has twice as many. */
 const REDELIVERIES = 8;
-/** An old message is one of the last so many. */
+/** Old messages are chosen among this many of the latest ones. */
 const MAX_AGE = 200;
-/** The messages of an exchange that may be skipped. Few exchanges have more. */
+/** The places in an exchange at which a message may be lost. Few exchanges have more messages. */
 const LOSABLE_PLACES = Array.from({ length: 12 }, (_, i) => i);

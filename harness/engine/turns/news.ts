@@ -7,11 +7,12 @@ import type { Service } from './turn.ts';
 type Events = readonly TraceEvent[];
 
 interface NewsOptions extends Pick<Service, 'says'> {
+  /** The turn's answers to clients. */
   readonly answers: Events;
   /** The answers that the failure is about. Without any, the last answers are told. */
   readonly marked?: Events;
   readonly tellsCrashes?: boolean;
-  /** Whether notes with data are news. In a project, only its checks write those. */
+  /** Whether to include notes that carry data. In a project, only its checks write those. */
   readonly tellsDataNotes?: boolean;
 }
 
@@ -33,7 +34,7 @@ export function describeNews(events: Events, options: NewsOptions): string {
     countsByKind.set(withoutNumbers(text), (countsByKind.get(withoutNumbers(text)) ?? 0) + 1);
   }
 
-  /** Each item, with the number of notes of its kind. */
+  /** Each item to tell, with the number of notes of its kind. Crashes and answers have 0, so they're dropped last. */
   const news = new Map<string, number>();
   for (const [i, event] of events.entries()) {
     const { kind, process } = event;
@@ -77,5 +78,5 @@ function describeCrashPoint(before: Events): string {
   return `after a flush and another write ${occasion}`;
 }
 
-/** So many items fit into two lines. */
+/** The most items to tell. They fit into two lines. */
 const MAX_NEWS = 4;

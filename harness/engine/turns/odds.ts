@@ -1,16 +1,18 @@
-// The probabilities of faults and moves in a generated test run of a replicated service. Such a run is a random walk: the
-// adversary drives one server, which can reach only some peers, and now and then lets another server take over.
+// The probabilities of faults and moves in a generated test run of a replicated service. Such a run is a random walk:
+// the adversary drives one server, which can reach only some peers, and now and then lets another server take over.
 import type { Draw } from '../faults/lists.ts';
 
 /** What an adversary may do, besides losing, delaying and repeating messages. */
 export interface AdversaryOptions {
   /** Default: true. */
   readonly crashes?: boolean;
-  /** A run begins with up to so many writes, and has several walks. That's how it gets to a snapshot. */
+  /**
+   * Makes a long run, which begins with up to this many writes and has several walks, so that it gets to a snapshot.
+   */
   readonly bulk?: number;
 }
 
-/** The mix of faults in one walk. n is once in n times, and 0 is never. */
+/** The mix of faults in one walk. Each number n means that its event happens once in n times, and 0 means never. */
 export type Odds = ReturnType<typeof drawOdds>;
 
 /**

@@ -1,5 +1,7 @@
-// Plays turns on a `Service`, whose clients are one process that reaches every server at once. A timer only runs out when a
-// turn says so. The exception is a free turn: an ordinary simulation of a group, with messages and timers in their order.
+// The `TurnExecutor` for a project's `Service` (turn.ts), whose clients are one process that reaches every server
+// without delay. A timer only runs out when a turn says so. The exception is a free turn: an ordinary simulation of a
+// group of servers, in which messages and timers come in the order of their times. turn-runs.ts makes one executor for
+// each run.
 import type { Machine } from '../simulator/machine.ts';
 import type { ProcessId } from '../simulator/process.ts';
 import { scramble } from '../simulator/random.ts';
@@ -30,7 +32,7 @@ export class ServiceStage extends TurnExecutor {
     while (this.nextNewMessage(-1));
   }
 
-  /** @throws what a handler or the service's check throws */
+  /** Plays a whole turn. @throws what a handler or the service's check throws */
   play(turn: Turn): void {
     this.world.allowWorkFor(turn.times ?? 1);
     finish(this.steps(turn));
@@ -106,7 +108,10 @@ export class ServiceStage extends TurnExecutor {
     return DONE;
   }
 
-  /** Returns false if no open request is answered in time. */
+  /**
+   * Runs a free turn until one more request is answered, always taking the message or the timer that's due first.
+   * Returns false if no answer comes in time, or if the turn is interrupted.
+   */
   #awaitAnswer(turn: Turn, machines: readonly Machine[], inFlight: SentMessage[]): boolean {
     const { world, service } = this;
     const { open } = this.#clients;
@@ -135,6 +140,7 @@ export class ServiceStage extends TurnExecutor {
         const timer = world.nextTimer(machine, Infinity, skipsOlder ? start : 0);
         if (timer === undefined) continue;
         let dueMs = world.dueMs(timer);
+        // Jitter of up to an eighth of the timer's length, which is the same in each replay.
         if (dueMs > punctualUntilMs)
           dueMs += (scramble(timer.setBy) >>> 1) % (1 + (world.trace.numberAt(timer.setBy) >> 3));
         if (dueMs >= atMs) continue;
@@ -156,7 +162,9 @@ export class ServiceStage extends TurnExecutor {
     return true;
   }
 
-  /** A short timer of the receiver runs out, too. Such a timer is a part of handling a message, as in a group commit. */
+  /**
+   * Delivers a message, and fires a short timer of its receiver, which is a part of handling it, as in a group commit.
+   */
   protected override handle(message: SentMessage): PausableRun {
     const { world } = this;
     this.deliver(message);
@@ -188,7 +196,7 @@ export class ServiceStage extends TurnExecutor {
     return DONE;
   }
 
-  /** The new messages from and to the clients arrive at once. */
+  /** Delivers the new messages from and to the clients at once, and returns the new ones between servers. */
   protected override routeNewMessages({ id, losesAnswers }: Turn): readonly SentMessage[] {
     const { length } = this.messages;
     for (let sent = this.nextNewMessage(id); sent; sent = this.nextNewMessage(id))
@@ -206,11 +214,16 @@ function finish(steps: PausableRun): void {
   for (const _ of steps);
 }
 
-/** A service's handlers are synchronous, so its stage never pauses between two events. */
+/** An empty `PausableRun`. A service's handlers are synchronous, so methods do their work at once, and never pause. */
 const DONE: PausableRun = [];
-/** In a turn that leaves older requests, their retries wait this long. They might repair what an audit is about to see. */
+/**
+ * How long a turn with `leavesOlder` delays retries of older requests, which might repair what an audit is about to
+ * see.
+ */
 const OLDER_WAIT_MS = 1_500;
-/** After so long without an answer, timers are up to an eighth late. Real ones don't stay in lockstep for ever either. */
+/**
+ * After this long without an answer, timers are up to an eighth late. Real ones don't stay in lockstep for ever either.
+ */
 const PUNCTUAL_MS = 2_000;
 /** A timer that's shorter than a round trip can't be waiting for a reply. */
 const ROUND_TRIP_MS = 20;

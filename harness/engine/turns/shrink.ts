@@ -1,9 +1,9 @@
-// Shrinks a counterexample that's a list of turns, each of which is one event at one server and the messages that follow.
-// It removes turns as delta debugging does, simplifies single turns, and replaces several turns with one.
+// Shrinks a counterexample that's a list of turns, each of which is one event at one server and the messages that
+// follow. It removes turns as delta debugging does, simplifies single turns, and replaces several turns with one.
 import type { Turn } from './turn.ts';
 
 type Turns = readonly Turn[];
-/** Yields smaller runs, is told of each whether it still fails, and returns the smallest that does. */
+/** Yields smaller runs, and each `yield` gets back whether that run still fails. Returns the smallest that does. */
 export type TurnShrinking = Generator<Turns, Turns, boolean>;
 
 /** Shrinks a failing run, until no turn and no detail of a turn can go. */
@@ -20,6 +20,7 @@ export function* shrinkTurns(all: Turns): TurnShrinking {
   return turns;
 }
 
+/** Removes stretches of turns, the longest first. */
 function* withoutChunks(all: Turns): TurnShrinking {
   let turns = all;
   for (let size = turns.length - 1; size > 0; size = size > 4 ? size >> 1 : size - 1) {
@@ -32,6 +33,7 @@ function* withoutChunks(all: Turns): TurnShrinking {
   return turns;
 }
 
+/** Simplifies each turn for as long as the run still fails. */
 function* withPlainerTurns(all: Turns): TurnShrinking {
   let turns = all;
   for (let i = 0; i < turns.length;) {
@@ -91,7 +93,10 @@ function* applyWhileFailing(
   return turns;
 }
 
-/** Runs with a restart after an exchange, in place of a crash within it. A reader would think that the exact moment of a crash matters. */
+/**
+ * Yields variants that have a restart after an exchange in place of a crash within it. Otherwise a reader would think
+ * that the exact moment of the crash matters.
+ */
 function* withRestarts(turns: Turns): Iterable<Turns> {
   for (const [i, { crash, interruption, ...turn }] of turns.entries()) {
     const victims = crash ? [crash.server] : interruption?.loss ? [turn.who, ...turn.others] : [];
@@ -103,7 +108,7 @@ function* withRestarts(turns: Turns): Iterable<Turns> {
   }
 }
 
-/** Runs in which one turn does the work of several. */
+/** Yields variants in which one turn does the work of several. */
 function* withMergedTurns(turns: Turns): Iterable<Turns> {
   // A retry becomes the request itself, and the original turn goes.
   for (const [i, turn] of turns.entries()) {
@@ -135,7 +140,10 @@ function* withMergedTurns(turns: Turns): Iterable<Turns> {
   }
 }
 
-/** Removes two turns at once. If two servers have to reach the same term, one timeout can only go together with the other's. */
+/**
+ * Removes two turns at once. If two servers have to reach the same term, one timeout can only go together with the
+ * other's.
+ */
 function* withoutAPair(turns: Turns): TurnShrinking {
   for (let i = 0; i < turns.length; i++) {
     for (let j = i + 2; j < turns.length; j++) {

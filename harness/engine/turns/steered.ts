@@ -5,8 +5,9 @@ import { Simulation } from '../simulator/simulation.ts';
 import type { Timer } from '../simulator/timers.ts';
 
 /**
- * A world in which no message arrives and no timer runs out until a script says so. A message is the index of its send.
- * Clocks are right, and a timer is late but never early. So a lease that reads the clock stays safe.
+ * The simulation that a `TurnExecutor` drives: no message arrives and no timer runs out until the executor says so. A
+ * message is identified by the index of its send in the trace. Clocks are right, and a timer may be late but never
+ * early, so a lease that reads the clock stays safe.
  */
 export class Steered extends Simulation {
   /** All messages from one process to another, oldest first. */
@@ -24,16 +25,20 @@ export class Steered extends Simulation {
     while (this.step(this.nowMs));
   }
 
-  /** Delivers a message, maybe once more. */
+  /** Delivers a message now, even if it has arrived before. */
   arrive(sent: number): void {
     this.arriveNow(sent);
   }
 
+  /** When a message would arrive if nothing held it back. */
   arrivalMs(sent: number): number {
     return this.network.arrival(0, sent);
   }
 
-  /** The timer that's due first, among those that were set for less than `belowMs`, and from an entry of the trace on. */
+  /**
+   * A machine's timer that's due first, among those shorter than `belowMs` that were set at trace index `since` or
+   * later.
+   */
   nextTimer(machine: Machine, belowMs = Infinity, since = 0): Timer | undefined {
     let next: Timer | undefined;
     for (const timer of machine.timers.all()) {
@@ -47,7 +52,7 @@ export class Steered extends Simulation {
     return this.trace.timeAt(setBy) + this.trace.numberAt(setBy);
   }
 
-  /** Lets a timer run out, and first lets time pass until `atMs`. */
+  /** Lets time pass until `atMs`, and then lets the timer run out. */
   waitFor(timer: Timer, atMs = this.dueMs(timer)): void {
     this.advanceTo(atMs);
     this.runOut(this.machines[this.trace.whereAt(timer.setBy)] as Machine, timer);

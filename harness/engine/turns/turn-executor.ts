@@ -1,6 +1,9 @@
-// Executes turns on a simulated cluster. A turn is one event at one server, and the exchange of messages that follows among
-// a chosen group of servers, hop by hop. A subclass says what a request is, and how late a timer may be: service-stage.ts
-// for a project's service, and fuzzing/system-stage.ts for any system.
+// Plays turns on a simulated cluster in which no message arrives and no timer runs out by itself (steered.ts). A turn
+// (turn.ts) is one event at one server, such as a timeout or a request, followed by its exchange: the messages that
+// result are delivered among a chosen group of servers. All other messages stay in the network, for a later turn to
+// deliver. Begin reading at `steps`, which plays a turn: `#causeEvent` makes the event happen, and `exchange` delivers
+// the messages. A subclass says what a request is, and how late a timer may be: service-stage.ts for a project's
+// service, and fuzzing/system-stage.ts for any system. Other files call the executor the `stage`.
 import { typeOf } from '../simulator/message-pattern.ts';
 import type { ProcessId } from '../simulator/process.ts';
 import type { Timer } from '../simulator/timers.ts';
@@ -9,9 +12,12 @@ import { Interrupter } from './interruption.ts';
 import type { Steered } from './steered.ts';
 import type { Service, Turn } from './turn.ts';
 
-/** A part of a run. It may yield after an event, so that the caller can check an invariant, or resume code that awaits. */
+/**
+ * A part of a run, which happens as it's iterated. It may yield after each event, so that the caller can check an
+ * invariant, or resume code that awaits.
+ */
 export type PausableRun = Iterable<void>;
-/** Steps that end with the messages that they have caused. */
+/** A `PausableRun` that returns the messages which it has caused. */
 type Sending = Generator<void, readonly SentMessage[]>;
 
 /** A message between two processes. */
@@ -26,20 +32,29 @@ export interface SentMessage {
   hasArrived: boolean;
 }
 
-/** One run. Its public fields are what the generator needs to choose the next turn, and the counterexample to describe each. */
+/**
+ * Plays the turns of one run. Its public fields record what has happened: the adversary (adversary.ts) reads them to
+ * choose the next turn, and wording.ts to describe each turn of a counterexample.
+ */
 export abstract class TurnExecutor {
   readonly world: Steered;
-  /** Whether it can tell that a request has its answer, and can send it again. */
+  /** Whether the subclass can tell that a request has been answered, and can send the request again. */
   abstract readonly seesAnswers: boolean;
+  /**
+   * Whether a server's disk seems to have the last answered write, if the service can tell. It guides the adversary.
+   */
   keepsLastAnswer: Service['keepsLastAnswer'];
-  /** The processes that turns may separate. Any other hears of every turn. */
+  /** The processes that a turn may cut off. Any other process, such as a client, can be reached in every turn. */
   readonly servers: readonly ProcessId[];
-  /** The turns so far, and the index of each one's first entry in the trace. */
+  /** The turns so far. */
   readonly turns: Turn[] = [];
+  /** For each turn: the index of its first entry in the trace. */
   readonly starts: number[] = [];
-  /** All messages that wait for a turn to deliver them, or have done so. */
+  /**
+   * All messages whose delivery is up to the turns, oldest first. They stay here after arriving, and may arrive again.
+   */
   readonly messages: SentMessage[] = [];
-  /** Those messages by their receivers. */
+  /** The same messages, grouped by their receivers. */
   readonly inboxes = new Map<ProcessId, SentMessage[]>();
   /** The server that answered a client in the last turn. */
   answerer: ProcessId | undefined;
@@ -51,10 +66,14 @@ export abstract class TurnExecutor {
   readonly cutAfter: (SentMessage | undefined)[] = [];
   /** For each turn that was cut at a disk operation: the index of that handler in the trace. */
   readonly cutInHandler: (number | undefined)[] = [];
+  /** Carries out a turn's `interruption`, which cuts the turn short or crashes a server at a disk operation. */
   readonly interrupter: Interrupter;
   readonly #mayCrash: readonly ProcessId[];
-  /** The replies to copies that don't arrive in their turn, by their indexes in the trace. */
+  /**
+   * The replies to duplicated messages that no exchange delivers (see `deliverCopy`), by their indexes in the trace.
+   */
   protected readonly heldBack = new Set<number>();
+  /** How many messages of `world.sent` have been registered. */
   #messagesSeen = 0;
 
   constructor(world: Steered, servers: readonly ProcessId[], mayCrash = world.ids) {
@@ -65,24 +84,34 @@ export abstract class TurnExecutor {
     for (const id of world.ids) this.inboxes.set(id, []);
   }
 
-  /** Whether the last request of a turn has its answer. */
+  /** Whether the last request of the turn with this id has been answered. */
   abstract isAnswered(turn: number): boolean;
-  /** The beginning of the line of a turn that makes or repeats requests. */
+  /**
+   * Describes the event of a turn that makes or repeats requests, for the beginning of its line in a counterexample.
+   */
   abstract describeRequests(turn: Turn, events: readonly TraceEvent[]): string;
-  /** What came of a turn, or an empty text. */
+  /** Describes what came of a turn. The text may be empty. */
   abstract describeResult(turn: Turn, events: readonly TraceEvent[]): string;
 
   /** Makes the turn's nth request, from 0. */
   protected abstract request(turn: Turn, nth: number): PausableRun;
+  /** Repeats an earlier request. */
   protected abstract retry(turn: Turn): PausableRun;
+  /** Plays a free turn, in which the timers of the turn's whole group run, as in an ordinary simulation. */
   protected abstract runFreely(turn: Turn): PausableRun;
+  /** Delivers one message now. */
   protected abstract deliver(message: SentMessage): PausableRun;
+  /** Lets time pass until a timer is due, and lets it run out. */
   protected abstract fire(timer: Timer): PausableRun;
   protected abstract crash(server: ProcessId): PausableRun;
   /** Ends an event, and delivers the messages that processes have sent to themselves. */
   protected abstract settle(): PausableRun;
 
-  /** Plays a turn. @throws what a handler throws */
+  /**
+   * Plays a turn: plans its crash, causes its event, delivers its exchange, and restarts a server that crashed.
+   *
+   * @throws what a handler throws
+   */
   *steps(turn: Turn): PausableRun {
     const { world } = this;
     const { times = 1 } = turn;
@@ -101,13 +130,14 @@ export abstract class TurnExecutor {
     if (turn.isFree) yield* this.runFreely(turn);
     else if (turn.atOnce) {
       const sent: SentMessage[] = [];
-      for (let nth = 0; nth < times; nth++) sent.push(...(yield* this.#begin(turn, nth)));
+      for (let nth = 0; nth < times; nth++) sent.push(...(yield* this.#causeEvent(turn, nth)));
       yield* this.exchange(turn, sent);
     } else
       for (let nth = 0; nth < times; nth++)
-        yield* this.exchange(turn, yield* this.#begin(turn, nth));
+        yield* this.exchange(turn, yield* this.#causeEvent(turn, nth));
     const { victim, hasCut, handler } = this.interrupter;
     if (hasCut) this.cutInHandler[this.turns.length - 1] = handler;
+    // A server that crashed in this turn is back for the next, and a planned crash that didn't happen is called off.
     for (const server of [crash?.server, victim]) {
       if (server === undefined) continue;
       world.machine(server).mishaps.crashAfter.clear();
@@ -135,7 +165,7 @@ export abstract class TurnExecutor {
   }
 
   /** Lets the turn's event happen, and returns the messages that it causes. */
-  *#begin(turn: Turn, nth: number): Sending {
+  *#causeEvent(turn: Turn, nth: number): Sending {
     const { who, act } = turn;
     if (act === 'wake') return yield* this.wake(turn, who);
     if (act === 'restart') yield* this.#restart(who);
@@ -156,7 +186,10 @@ export abstract class TurnExecutor {
     yield* this.settle();
   }
 
-  /** If shrinking has removed the message that a turn means, it's the nearest one of its kind. */
+  /**
+   * Finds the old message that a `late` turn delivers. If shrinking has removed it, the nearest one with the same
+   * sender and type stands in.
+   */
   #lateMessage({ who, of = 0, from, type, back = 0 }: Turn): SentMessage | undefined {
     const inbox = this.inboxes.get(who) ?? [];
     let found: SentMessage | undefined;
@@ -169,7 +202,10 @@ export abstract class TurnExecutor {
     return found;
   }
 
-  /** The messages with which a turn resumes an exchange: those that were sent at the same time as the last that didn't arrive. */
+  /**
+   * Finds the messages with which a `late` turn resumes an earlier exchange: the last one that hasn't arrived, and
+   * those that were sent at the same time.
+   */
   #undeliveredMessages({ who, others, of = 0, from }: Turn): readonly SentMessage[] {
     const { trace } = this.world;
     const batch: SentMessage[] = [];
@@ -182,7 +218,7 @@ export abstract class TurnExecutor {
     return batch;
   }
 
-  /** A process's timers run out until it sends something. */
+  /** Fires a process's timers, one after the other, until it sends something. Returns those messages. */
   protected *wake(turn: Turn, process: ProcessId): Sending {
     const { world } = this;
     const machine = world.machine(process);
@@ -196,20 +232,29 @@ export abstract class TurnExecutor {
     return [];
   }
 
-  /** Delivers messages hop by hop: first these, then those that they cause, and so on. */
+  /**
+   * Delivers a turn's messages among its group, in waves that we call hops: first the `first` messages, then those that
+   * they cause, and so on.
+   *
+   * The turn may ask for a cut after a number of `hops`, of `arrivals`, or of `reactions` (messages that make the
+   * turn's server or a client send something). A cut ends the exchange, unless the turn names a `next` group: then the
+   * partition shifts, and the exchange goes on with that group.
+   */
   protected *exchange(turn: Turn, first: readonly SentMessage[]): PausableRun {
     const { world } = this;
     const { who, next, skips } = turn;
     let { others, hops, arrivals = Infinity, reactions = Infinity } = turn;
     let isOver = turn.endsAtAnswer === true && this.answerer !== undefined;
-    let last: SentMessage | undefined;
+    let lastArrived: SentMessage | undefined;
+    // Counts the messages that could arrive, because `skips` names the lost ones by their places among these.
     let place = 0;
+    // The turn's own server and the clients stay reachable, whatever the group is.
     const isDriven = (process: ProcessId) => process === who || !this.servers.includes(process);
-    const isHeard = ({ to, index }: SentMessage) =>
+    const canArrive = ({ to, index }: SentMessage) =>
       (isDriven(to) || others.includes(to)) && !this.heldBack.has(index);
     const cut = (audience: typeof next) => {
       this.wasCut = true;
-      this.cutAfter[this.turns.length - 1] ??= last;
+      this.cutAfter[this.turns.length - 1] ??= lastArrived;
       hops = arrivals = reactions = Infinity;
       if (audience) others = audience;
       else isOver = true;
@@ -223,27 +268,30 @@ export abstract class TurnExecutor {
       const inFlight = sent;
       for (const message of inFlight) {
         isOver ||= this.interrupter.hasCut;
-        if (isOver || !isHeard(message) || skips?.includes(place++)) continue;
+        if (isOver || !canArrive(message) || skips?.includes(place++)) continue;
         const before = world.sent.length;
-        yield* this.handle((last = message));
+        yield* this.handle((lastArrived = message));
         if (turn.doubles) yield* this.deliverCopy(message, before);
         this.arrivals++;
         if (isDriven(message.to) && world.sent.length > before) reactions--;
-        if (turn.endsAtAnswer && this.#hasAnswered(before)) cut(undefined);
+        if (turn.endsAtAnswer && this.#hasSentAnswer(before)) cut(undefined);
         else if (--arrivals <= 0 || reactions <= 0) cut(next);
       }
       sent = this.routeNewMessages(turn);
       if (isOver) return;
+      // In a turn that stutters, the messages of this hop arrive a second time.
       if (!turn.stutters) continue;
       for (const message of inFlight) if (message.hasArrived) yield* this.handle(message);
       // If the replies to both copies arrived, each hop would have twice the messages of the last.
       const more = this.routeNewMessages(turn);
-      if (!sent.some(isHeard)) sent = more;
+      if (!sent.some(canArrive)) sent = more;
     }
   }
 
-  /** Whether one of the world's messages, from this place on, is for the clients. */
-  #hasAnswered(from: number): boolean {
+  /**
+   * Whether a message in `world.sent`, from the index `from` on, is for the clients, who come right after the servers.
+   */
+  #hasSentAnswer(from: number): boolean {
     const { trace, sent } = this.world;
     for (let i = from; i < sent.length; i++)
       if (trace.numberAt(sent[i] as number) === this.servers.length) return true;
@@ -251,8 +299,8 @@ export abstract class TurnExecutor {
   }
 
   /**
-   * Delivers a message between servers once more, right after its original. If the original has caused replies, those to
-   * the copy are held back. Otherwise each hop would have twice the messages of the last.
+   * Delivers a message between servers once more, right after its original. If the original has caused replies, those
+   * to the copy are held back. Otherwise each hop would have twice the messages of the last.
    */
   protected *deliverCopy(message: SentMessage, sentBeforeOriginal: number): PausableRun {
     if (this.interrupter.hasCut) return;
@@ -263,19 +311,21 @@ export abstract class TurnExecutor {
     for (const index of sent.slice(sentBeforeCopy)) this.heldBack.add(index);
   }
 
-  /** Delivers a message as a part of an exchange. */
+  /** Delivers a message as a part of an exchange. A subclass may add what else belongs to handling it. */
   protected handle(message: SentMessage): PausableRun {
     return this.deliver(message);
   }
 
-  /** Returns the new messages that wait for a turn to deliver them. */
+  /**
+   * Registers the messages that were sent since the last look, and returns those that wait for a turn to deliver them.
+   */
   protected routeNewMessages({ id }: Turn): readonly SentMessage[] {
     const { length } = this.messages;
     while (this.nextNewMessage(id));
     return this.messages.slice(length);
   }
 
-  /** The next message that the stage hasn't seen yet. */
+  /** Registers the oldest unregistered message as sent in this turn, and returns it. Undefined if there's none. */
   protected nextNewMessage(turn: number): SentMessage | undefined {
     const { trace, ids, sent } = this.world;
     if (this.#messagesSeen === sent.length) return undefined;
@@ -293,7 +343,7 @@ export abstract class TurnExecutor {
   }
 }
 
-/** An exchange ends after so many hops, because servers may reply to each other for ever. */
+/** The most hops in an exchange, because servers may reply to each other for ever. */
 const MAX_HOPS = 16;
-/** A turn waits so long for a server's timers to make it send something. */
+/** How long `wake` waits for a server's timers to make it send something. */
 const MAX_SILENCE_MS = 2_000;

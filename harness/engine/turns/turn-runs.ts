@@ -1,6 +1,7 @@
-// Connects the adversary to fast-check. The adversary chooses each turn (an event at a server, and who hears of it) from what
-// the servers have done so far, so a run can't be generated in advance. fast-check therefore gets an empty list and a seed.
-// If the run fails, its turns are recorded in that list, which can then be shrunk, stored and replayed without the adversary.
+// Connects the adversary to fast-check. The adversary chooses each turn (an event at a server, and who hears of it)
+// from what the servers have done so far, so a run can't be generated in advance. fast-check therefore gets an empty
+// list and a seed. If the run fails, its turns are recorded in that list, which can then be shrunk, stored and replayed
+// without the adversary.
 import fc from 'fast-check';
 import { drawWith, findUnknown, Lists } from '../faults/lists.ts';
 import type { Check } from '../guarantee/given.ts';
@@ -50,7 +51,7 @@ export function turnRuns(service: Service, options: TurnOptions = {}): Check {
   };
 }
 
-/** The search goes on past so many runs without progress, because a wrong answer is the better counterexample. */
+/** How many stuck runs the search passes over, in the hope of a wrong answer, which is the better counterexample. */
 const STUCK_RUNS = 30;
 
 const ACTS = Object.keys({
@@ -62,6 +63,7 @@ const ACTS = Object.keys({
   restart: true,
 } satisfies Record<Turn['act'], true>);
 
+/** The fast-check arbitrary for a run's turns. It generates an empty list with a seed, and shrinks with shrink.ts. */
 export class TurnLists extends Lists<Turn> {
   #fresh: { readonly turns: readonly Turn[]; readonly seed: number } | undefined;
 
@@ -93,7 +95,9 @@ export class TurnLists extends Lists<Turn> {
   }
 }
 
-/** A run takes hundreds of small numbers, and a hashed counter is the cheapest source. */
+/**
+ * A `Draw` for this seed. A run takes hundreds of small random numbers, and a hashed counter is the cheapest source.
+ */
 export function drawFrom(seed: number) {
   let counter = seed;
   return drawWith((min, max) => min + ((scramble(counter++) >>> 1) % (max - min + 1)));

@@ -4,8 +4,8 @@
 //
 //   { id: 0, who: 's1', act: 'wake', others: ['s2'], arrivals: 1 }   s1 times out, and only one message reaches s2.
 //
-// A turn names no point in time, so it keeps its meaning when shrinking removes other turns. Turns are stored in files and
-// links, so their fields keep their names and meanings.
+// A turn names no point in time, so it keeps its meaning when shrinking removes other turns. Turns are stored in files
+// and links, so their fields keep their names and meanings.
 import type { Maker } from '../simulator/host.ts';
 import type { Process, ProcessId } from '../simulator/process.ts';
 import type { Simulation } from '../simulator/simulation.ts';
@@ -16,17 +16,21 @@ export interface Turn {
   /** The server at which the event happens. */
   readonly who: ProcessId;
   /**
-   * `wake`: its timers run out until it sends something. `retry` repeats a request. `late` delivers an old message of a
-   * `type`. Without a type, it resumes an earlier exchange: the last messages that didn't arrive then arrive now.
+   * The event. With `wake`, the server's timers run out until it sends something. `retry` repeats a request. `late`
+   * delivers an old message of a `type`. Without a type, it resumes an earlier exchange: the last messages that didn't
+   * arrive then arrive now.
    */
   readonly act: RequestKind | 'wake' | 'retry' | 'late' | 'restart';
-  /** The servers that hear and are heard, besides `who`. */
+  /** The servers that messages can reach in this turn, besides `who`. */
   readonly others: readonly ProcessId[];
   /** The number of requests, one after the other. Default: 1. */
   readonly times?: number | undefined;
   /** The requests all arrive before the exchange begins. */
   readonly atOnce?: true | undefined;
-  /** Makes the turn of a request or a retry a free turn, which is an ordinary simulation: the timers of these servers and of the clients run, too, until all requests are answered. */
+  /**
+   * Makes the turn of a request or a retry a free turn, which is an ordinary simulation: the timers of these servers
+   * and of the clients run, too, until all requests are answered.
+   */
   readonly isFree?: true | undefined;
   /** A free turn ends when its own requests are answered. Older ones are repeated only after a while. */
   readonly leavesOlder?: true | undefined;
@@ -44,16 +48,26 @@ export interface Turn {
   readonly skips?: readonly number[] | undefined;
   /** For `retry` and `late`: the id of the turn that sent the message. */
   readonly of?: number | undefined;
-  /** For `late`: the last such message up to that turn, or the one that's `back` places before it. An exchange resumes with the messages `from` a server, or else with those to `who`. */
+  /**
+   * For `late`: the sender. The turn delivers the last message with this `from` and `type` up to the turn `of`, or the
+   * one that's `back` places before it. Without a type, the exchange resumes with the messages `from` this server, or
+   * else with those to `who`.
+   */
   readonly from?: ProcessId | undefined;
   readonly type?: string | undefined;
   readonly back?: number | undefined;
   /** Each message between servers arrives twice in a row. */
   readonly doubles?: true | undefined;
-  /** Each message between servers arrives again after the others of its hop. Only examples and stored runs have this. */
+  /**
+   * Each message between servers arrives again after the others of its hop. Only examples and stored runs have this.
+   */
   readonly stutters?: true | undefined;
+  /** The turn's answers don't reach the clients. */
   readonly losesAnswers?: true | undefined;
-  /** A server crashes after so many sends and disk operations of this turn, and is back for the next. Only examples and stored runs have this. */
+  /**
+   * A server crashes after a number of this turn's sends and disk operations, and is back for the next turn. Only
+   * examples and stored runs have this.
+   */
   readonly crash?: TurnCrash | undefined;
   readonly interruption?: Interruption | undefined;
   /** In a steered run of `fuzz` or `fuzzing`: the calls that are its requests. */
@@ -65,13 +79,16 @@ export interface Turn {
 /** A turn, free or not, is cut at a disk operation, or the server that does the operation crashes there. */
 export interface Interruption {
   /**
-   * A handler is `half-done` while it has unflushed writes, and has already flushed or sent something. A crash then keeps
-   * one half of its work, and takes the other.
+   * A handler is `half-done` while it has unflushed writes, and has already flushed or sent something. A crash then
+   * keeps one half of its work, and takes the other.
    */
   readonly at: 'flush' | 'write' | 'half-done';
   /** Which of the turn's moments of that kind it is, over all servers, from 1. */
   readonly nth: number;
-  /** What the crash takes from the disk. The server is back for the next turn. Without a loss, no server crashes, and the turn ends with that handler. */
+  /**
+   * What the crash takes from the disk. The server is back for the next turn. Without a loss, no server crashes, and
+   * the turn ends with that handler.
+   */
   readonly loss?: TurnCrash['loss'] | undefined;
 }
 
@@ -104,13 +121,15 @@ export const CLIENTS = 'clients';
 export interface Service {
   readonly servers: Readonly<Record<ProcessId, Maker<Process<never>>>>;
   readonly clients: Maker<TurnClients>;
-  /** A request or an answer, in a few words. */
+  /** Describes a request or an answer in a few words. */
   readonly says: (message: never) => string;
   /** What several writes are called, such as `appends`. */
   readonly writes: string;
   /** Called after each answer, with the turns so far. It throws if the run is wrong. */
   readonly check: (world: Simulation, turns: readonly Turn[]) => void;
-  /** Whether a server's disk seems to have the last answered write. It only steers the search, and decides no verdict. */
+  /**
+   * Whether a server's disk seems to have the last answered write. It only steers the search, and decides no verdict.
+   */
   readonly keepsLastAnswer?: (world: Simulation, server: ProcessId) => boolean;
   /** A free turn ends after so long without an answer. */
   readonly patienceMs: number;

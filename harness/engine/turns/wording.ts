@@ -1,4 +1,5 @@
-// Writes the line for each turn of a counterexample: the event, the servers that heard of it, and the result. For example:
+// Writes the line for each turn of a counterexample: the event, the servers that heard of it, and the result. For
+// example:
 //
 //   s1 times out, talks to s3 until s1 gets 'vote' → s1 leads term 1
 import { list } from '../scripted/wording.ts';
