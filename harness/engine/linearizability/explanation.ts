@@ -1,3 +1,5 @@
+// Puts the verdict "not linearizable" (linearizability.ts) into words and a picture. It works from the verdict's
+// `witness`, a small part of the history that's already wrong, and `blocked`, the operation that no order can explain.
 import { show } from '../simulator/show.ts';
 import { describeOperation, type Operation } from './history.ts';
 import type { Linearizability } from './linearizability.ts';

@@ -1,3 +1,5 @@
+// The input of the linearizability checker (linearizability.ts). A history is the list of operations that clients saw,
+// each with the times of its request and its response.
 import { show } from '../simulator/show.ts';
 
 /** A client's request, and the response. */

@@ -1,3 +1,5 @@
+// The linearizability checker's entry point. It splits a history by key, and has search.ts look for an order of each
+// key's operations that the model (models.ts) allows. If there's none, witness.ts finds a few operations that show why.
 import { inOrder, type Operation } from './history.ts';
 import type { Model } from './models.ts';
 import { search } from './search.ts';
@@ -54,10 +56,12 @@ export function linearizable(
 }
 
 /**
- * Judges the operations on one object. Where the search gets stuck, the last few operations often show
- * why, so it doesn't have to try every order of the hundred thousand before them.
+ * Judges the operations on one object. It searches with growing patience, and whenever the search gets stuck, it checks
+ * whether the last few operations are wrong on their own. They often are, which saves trying every order of the hundred
+ * thousand before them.
  */
 function judge(history: readonly Operation[], model: Model, patience: number): Linearizability {
+  // Pending operations are left out, unless they could explain another one's result.
   const operations = without(history, ({ respondedAt }) => respondedAt === undefined, model);
   for (let steps = Math.min(10_000, patience); ; steps = Math.min(4 * steps, patience)) {
     const found = search(operations, model, steps);
@@ -73,6 +77,7 @@ function judge(history: readonly Operation[], model: Model, patience: number): L
   }
 }
 
+/** Groups operations by their keys. */
 function partsOf(history: readonly Operation[]): Iterable<readonly Operation[]> {
   const parts = new Map<string | undefined, Operation[]>();
   for (const operation of history) {

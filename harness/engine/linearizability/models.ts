@@ -1,3 +1,4 @@
+// The objects that the linearizability checker (linearizability.ts) can compare a history with.
 import { show } from '../simulator/show.ts';
 import type { Operation } from './history.ts';
 
@@ -15,7 +16,7 @@ export interface Model<State = unknown> {
   readonly overwrites?: boolean;
 }
 
-/** `read` and `write v`. Empty: null. */
+/** A register with the operations `read` and `write v`. It holds null until the first write. */
 export const register: Model = {
   initial: null,
   readOnly: (op) => op === 'read',

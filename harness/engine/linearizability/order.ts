@@ -1,3 +1,5 @@
+// The data structure behind the backtracking search in search.ts: an order of some operations, to which the search adds
+// one or from which it takes the last back. The remaining operations are in a doubly linked list, so both are cheap.
 import { show } from '../simulator/show.ts';
 import type { Operation } from './history.ts';
 import { isReadOnly, type Model, same } from './models.ts';
@@ -7,17 +9,22 @@ import { isReadOnly, type Model, same } from './models.ts';
  * gives. Operations are numbers here: their indexes in the history.
  */
 export class PartialLinearization {
+  /** For each operation: the time of its invocation. */
   readonly calls: readonly number[];
-  /** Infinity for a pending operation. */
+  /** For each operation: the time of its response, or Infinity if it's pending. */
   readonly returns: readonly number[];
   readonly readOnly: readonly boolean[];
-  /** The operations that aren't in the order yet, in order of invocation: a circular list that begins at `end`. */
+  /**
+   * The head of a circular list, linked by `next`, of the operations that aren't in the order yet, in order of
+   * invocation.
+   */
   readonly end: number;
   readonly next: number[];
   readonly #previous: number[];
   readonly #history: readonly Operation[];
   readonly #model: Model;
   readonly #order: number[] = [];
+  /** The model's state at the start, and after each operation in the order. */
   readonly #states: unknown[];
 
   constructor(history: readonly Operation[], model: Model) {
@@ -38,7 +45,10 @@ export class PartialLinearization {
     return this.#order.length;
   }
 
-  /** If two orders of the same length have the same key, they can continue in the same ways. */
+  /**
+   * A key for the model's state and the `open` operations, which could come next. If two orders of the same length have
+   * the same key, they can continue in the same ways.
+   */
   keyWith(open: readonly number[]): string {
     const state = this.#states[this.#order.length];
     // Digits would take several times as long as two characters for each number.
@@ -54,7 +64,7 @@ export class PartialLinearization {
     const after = this.#model.apply(this.#states[length], op, argument);
     const isPending = this.returns[one] === Infinity;
     if (!isPending && after[1] !== undefined && !same(after[1], result)) return false;
-    // A pending operation needn't have happened, so it has to make a difference to the next one.
+    // A pending operation needn't have happened, so it's only worth placing if it makes a difference to the next one.
     const last = this.#order[length - 1];
     if (last !== undefined && this.returns[last] === Infinity && !this.readOnly[last]) {
       const without = this.#model.apply(this.#states[length - 1], op, argument);
@@ -62,7 +72,8 @@ export class PartialLinearization {
     }
     this.#order.push(one);
     this.#states.push(after[0]);
-    // It leaves the ring, but still knows its neighbours, so it can come back to its old place.
+    // The operation leaves the list, but keeps its own links, so that `takeBack` can put it back (Knuth's dancing
+    // links).
     this.next[this.#previous[one] as number] = this.next[one] as number;
     this.#previous[this.next[one] as number] = this.#previous[one] as number;
     return true;

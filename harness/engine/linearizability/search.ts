@@ -20,10 +20,12 @@ export function search(
 ): OrderSearchResult {
   const order = new PartialLinearization(history, model);
   const { calls, returns, readOnly, next, end } = order;
-  /** By the length of the order. */
+  /** The keys of the configurations that have led nowhere, by the length of their order. */
   const deadEnds = new Map<number, Set<string>>();
+  // The latest response that the search has got to: its operation, and its time.
   let blocked = NONE;
   let furthest = -Infinity;
+  // The operation that was just taken back, so that the next choice comes after it.
   let tried = NONE;
 
   for (let idle = 0; idle < patience; idle++) {
@@ -56,6 +58,7 @@ export function search(
       if (known === undefined) deadEnds.set(order.length, new Set([order.keyWith(open)]));
       else known.add(key ?? order.keyWith(open));
     }
+    // Backtracks to the last real choice. Read-only operations were added without one.
     do {
       if (order.length === 0) return { verdict: 'no', blocked: history[blocked] as Operation };
       tried = order.takeBack();

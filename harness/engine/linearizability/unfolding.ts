@@ -1,3 +1,5 @@
+// Lets the model checker judge linearizability. Its events have no times, so a monitor keeps the clients' history as a
+// list of invocations and responses (`unfold`), and turns that into operations for the checker (`operationsOf`).
 import { show } from '../simulator/show.ts';
 import { BadHistory, type Operation } from './history.ts';
 
@@ -19,6 +21,10 @@ export function unfold(
   return history.toSpliced(place, 0, event);
 }
 
+/**
+ * Whether `other` belongs after `event`. Neighbouring invocations are sorted by client, and so are neighbouring
+ * responses.
+ */
 function mayFollow(event: ClientEvent, other: ClientEvent): boolean {
   return other.kind === event.kind && other.client > event.client;
 }

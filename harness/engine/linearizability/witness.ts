@@ -1,3 +1,5 @@
+// Cuts a history that isn't linearizable down to a witness: a few operations that are already wrong on their own, and
+// that a person can read. Removing a write could make a right read look wrong, so all removals go through `without`.
 import { show } from '../simulator/show.ts';
 import type { Operation } from './history.ts';
 import { isReadOnly, type Model } from './models.ts';
@@ -15,8 +17,8 @@ export function upTo(history: readonly Operation[], end: number): readonly Opera
 }
 
 /**
- * The operation whose response made the history wrong. That's the one that stopped the search, or a later one,
- * because the search already uses results from the future.
+ * Finds the operation whose response made the history wrong. That's the one at which the search `stopped`, or a later
+ * one, because the search also uses the results of operations that were still running at that time.
  */
 export function firstWrong(history: readonly Operation[], stopped: Operation, model: Model) {
   const end = stopped.respondedAt as number;
@@ -53,7 +55,7 @@ export function isWrong(history: readonly Operation[], model: Model, patience = 
   return search(history, model, patience).verdict === 'no';
 }
 
-/** Removes some operations, but keeps those that could explain the results of the others. */
+/** Removes the operations that `isOut` selects, except for those that could explain the results of the others. */
 export function without(
   history: readonly Operation[],
   isOut: (operation: Operation, i: number) => boolean,

@@ -1,9 +1,13 @@
+// Validates a model's options before the search (explore.ts) begins. A budget is the number of faults of one kind, or
+// of timeouts, that a run may have.
 import { RuleBroken } from '../simulator/rule-broken.ts';
 import { show } from '../simulator/show.ts';
 import type { Budgets, Exploration } from './exploration.ts';
 import { BUDGETS, MAX_BUDGET } from './transitions.ts';
 
-/** @throws RuleBroken if a model has an option that doesn't exist. A fault that's never tried would look like a pass. */
+/**
+ * @throws RuleBroken if a model has an option that doesn't exist. A fault that's never tried would look like a pass.
+ */
 export function checkOptions(model: Exploration<never>): void {
   const unknown = Object.keys(model).find((key) => !Object.hasOwn(OPTIONS, key));
   if (unknown === undefined) return;
@@ -17,7 +21,7 @@ const OPTIONS: Readonly<Record<keyof Exploration, true>> = {
   processes: true, clients: true, calls: true, watch: true, about: true, firstStates: true, deepEnough: true,
 };
 
-/** All four budgets of a model. @throws RuleBroken if one is no count */
+/** All four budgets of a model, with 0 for those it leaves out. @throws RuleBroken if one is out of range */
 export function limitsOf(exploration: Budgets): Required<Budgets> {
   const limits = { loses: 0, copies: 0, crashes: 0, timeouts: 0 };
   for (const budget of BUDGETS) {

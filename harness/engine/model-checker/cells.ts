@@ -1,3 +1,6 @@
+// Numbers the per-process parts of the model checker's states, and caches the steps that each part can take. All
+// arguments are interned numbers: `local` is a local state and `envelope` a message (steps.ts), and `inbox` a multiset
+// of messages (inboxes.ts). The pool is the array in which transitions.ts keeps the transitions.
 import type { Ignored } from './ignored.ts';
 import type { Inboxes } from './inboxes.ts';
 import { COST, FAILED, HEAD, type Transitions, SENDS, TARGET } from './transitions.ts';
@@ -9,7 +12,10 @@ import { doubled } from '../simulator/event-queue.ts';
  * one number for each process, however many messages there are, and a cell's transitions are looked up only once.
  */
 export class InternedCells {
-  /** The transitions of each cell, as pairs: a place in the pool, and the cell after it. Then comes END. */
+  /**
+   * For each expanded cell, a list of pairs that ends with END: a transition's place in the pool, and the cell after
+   * it.
+   */
   next = new Int32Array(FIRST_CAPACITY);
   readonly #transitions: Transitions;
   readonly #inboxes: Inboxes;
@@ -19,8 +25,11 @@ export class InternedCells {
   /** The place in `next` where a cell's transitions start. -1 until they're known. */
   #starts = new Int32Array(FIRST_CAPACITY);
   #size = 0;
+  /** Maps a local state and an inbox to their cell. */
   readonly #numbers = new PairMap();
+  /** Maps a cell and a message to the result of `add`. */
   readonly #added = new PairMap();
+  /** The first free place in `next`. */
   #top = 0;
 
   constructor(transitions: Transitions, inboxes: Inboxes, ignored?: Ignored) {
@@ -67,7 +76,10 @@ export class InternedCells {
     return added;
   }
 
-  /** The place in `next` where the transitions of a cell start. It may replace `next` by a larger one. */
+  /**
+   * The place in `next` where a cell's transitions start. This may replace `next` by a larger array, so read it
+   * afterwards.
+   */
   expand(cell: number): number {
     const start = this.#starts[cell] as number;
     return start >= 0 ? start : this.#expandNew(cell);
@@ -95,7 +107,8 @@ export class InternedCells {
   }
 
   /**
-   * Adds the transitions of a list. Afterwards the inbox is `rest`, or still the same if only a copy arrived.
+   * Appends the transitions of a list in the pool to `next`. After each, the inbox is `rest`, or still `inbox` if only
+   * a copy of the message has arrived.
    */
   #take(local: number, list: number, inbox: number, rest: number): void {
     const copyPrice = this.#transitions.price('copies');

@@ -7,7 +7,7 @@ export class Endless {
     (this.#before[to] ??= []).push(from);
   }
 
-  /** The first of all states from which no run gets to one in which it may end. */
+  /** The first state from which no run can reach a state that `mayEnd` accepts. It searches backwards from those. */
   doomed(states: number, mayEnd: (state: number) => boolean): number | undefined {
     const all = Array.from({ length: states }, (_, state) => state);
     const saved = new Set(all.filter(mayEnd));

@@ -1,3 +1,5 @@
+// The input of the model checker (explore.ts): a small system, the calls and faults that may happen in it, and a
+// monitor that judges its runs. In the types, `P` is the class of the processes, and `Seen` the monitor's state.
 import type { DiskLoss } from '../simulator/disk.ts';
 import type { Maker } from '../simulator/host.ts';
 import type { Process, ProcessId } from '../simulator/process.ts';
@@ -9,9 +11,9 @@ export interface Exploration<
   Seen = unknown,
   Kind extends UntimedEvent['kind'] = UntimedEvent['kind'],
 > extends Budgets {
-  /** What's different in this system, for somebody who only knows the first: `Here, there are two servers.` */
+  /** Tells a learner how this system differs from the guarantee's first one: `Here, there are two servers.` */
   readonly about?: string;
-  /** They may be of different classes. */
+  /** The processes of the cluster, which may be of different classes. */
   readonly processes: Readonly<Record<ProcessId, Maker<P> | Maker<Process<never>>>>;
   /** Processes outside the cluster, as in a simulation. */
   readonly clients?: Exploration<P>['processes'];
@@ -19,9 +21,10 @@ export interface Exploration<
   /** Stops after this many states, those nearest to the start, once it's deep enough. Default: 500,000. */
   readonly firstStates?: number;
   /**
-   * Code that keeps more than ours has more states, so the first ones hold only shorter runs. The search then goes on
-   * until it has tried all runs of this many steps: take what the deepest known mistake needs. Default: 0 if
-   * `firstStates` is given. With neither, only a search that ends by itself is a pass.
+   * The length of the runs that must all be tried, even beyond `firstStates`. Code that keeps more data than our
+   * solution has more states, so its first states cover only shorter runs. Take the number of steps that the deepest
+   * known mistake needs. Default: 0 if `firstStates` is given. With neither, only a search that ends by itself is a
+   * pass.
    */
   readonly deepEnough?: number;
   /** The processes that may crash. Default: all. */
@@ -50,16 +53,13 @@ export interface Budgets {
 export interface Call<P> {
   readonly label: string;
   readonly act: (process: P) => void;
-  /** Allows it again and again. Default: once, after the calls before it. */
+  /** Lets the call happen any number of times. Default: it happens once, after the calls that are listed before it. */
   readonly again?: boolean;
 }
 
 type Without<T, K extends PropertyKey> = T extends unknown ? Omit<T, K> : never;
 
-/**
- * An event, as in a trace. It has no time and no index during the search, only when a counterexample is
- * told.
- */
+/** An event, as in a trace. It has no time and no index during the search, only when a counterexample is replayed. */
 export type UntimedEvent = Without<TraceEvent, 'index' | 'at' | 'cause' | 'nth'> &
   Partial<Pick<TraceEvent, 'index' | 'at'>>;
 
@@ -67,7 +67,7 @@ export type UntimedEvent = Without<TraceEvent, 'index' | 'at' | 'cause' | 'nth'>
 export interface StateMonitor<Seen, Kind extends UntimedEvent['kind'] = UntimedEvent['kind']> {
   /** The kinds of events that it looks at. Fewer are faster. Default: all. */
   readonly kinds?: readonly Kind[];
-  /** Its state before the first event. */
+  /** The monitor's state before the first event. */
   readonly start: Seen;
   /**
    * Returns its state after one more event, or throws if the event breaks the guarantee. It must not change its
@@ -80,7 +80,10 @@ export interface StateMonitor<Seen, Kind extends UntimedEvent['kind'] = UntimedE
    * pass by doing nothing.
    */
   readonly end?: (seen: Seen) => void;
-  /** Throws if the processes must not be like this. It's slower than `next`, and depends on how they're written. */
+  /**
+   * Throws if the processes' fields are in a forbidden state. It's slower than `next`, and depends on how they're
+   * written.
+   */
   readonly state?: (
     processes: Readonly<Record<ProcessId, Process>>,
     moment: MonitoredMoment,
@@ -88,7 +91,8 @@ export interface StateMonitor<Seen, Kind extends UntimedEvent['kind'] = UntimedE
 }
 
 /**
- * A monitor with an `end` is also asked about states without a running timer: `last` if nothing can follow, and `goal`
- * to find a livelock, in which no run gets to a state that may be the last.
+ * Why a monitor's `state` is called. `any` is for every state. A monitor with an `end` is also asked about states
+ * without a running timer: with `last` if nothing can follow, and with `goal` in the search for a livelock, in which no
+ * run gets to a state that may be the last.
  */
 export type MonitoredMoment = 'any' | 'last' | 'goal';

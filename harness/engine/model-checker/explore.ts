@@ -1,3 +1,8 @@
+// The model checker's main loop: a breadth-first search of a model's states (README.md has the overview). For speed,
+// everything is interned as an integer. A state is a row of them: a cell for each process (its local state and inbox,
+// see cells.ts), the state of the monitor that checks the guarantee, and the fault budgets that are left. The search
+// rarely runs a handler. It looks a cell's steps up in the `pool` of transitions.ts, and writes the rows that they lead
+// to. Begin reading at `#search`, and then `#expand`.
 import type { Process } from '../simulator/process.ts';
 import { RuleBroken } from '../simulator/rule-broken.ts';
 import { forgetBroken } from '../simulator/running.ts';
@@ -116,6 +121,7 @@ export function explore<P extends Process<never>, Seen, Kind extends UntimedEven
 ): Explored {
   const system = exploration as unknown as Exploration<never>;
   checkOptions(system);
+  // The first search leaves the time out of its states. If a handler reads its clock, a second one includes it.
   const answer = new ModelChecker(system, options, false).explore();
   return answer ?? (new ModelChecker(system, options, true).explore() as Explored);
 }
@@ -126,12 +132,13 @@ class ModelChecker {
   readonly #transitions: Transitions;
   readonly #inboxes: Inboxes;
   #ignored: Ignored | undefined;
-  readonly #seen: MonitorStates | undefined;
-  /** A state is a row of numbers: a cell for each process, the monitor's state, and the budgets that are left. */
+  readonly #monitor: MonitorStates | undefined;
+  /** The visited states. They're numbered in the order of their discovery, so this is also the search's queue. */
   #store: StateStore;
-  readonly #seenAt: number;
-  readonly #budgetAt: number;
-  /** The state that's being expanded, and one that follows it. */
+  /** The last two places in a row. The cells come before them, so `#monitorColumn` is also the number of processes. */
+  readonly #monitorColumn: number;
+  readonly #budgetColumn: number;
+  /** The rows of the state that's being expanded, and of the successor that's being built. */
   readonly #current: Int32Array;
   readonly #next: Int32Array;
   readonly #limits: Required<Budgets>;
@@ -140,9 +147,9 @@ class ModelChecker {
   readonly #onTimer: ExploreOptions['onTimer'];
   readonly #keepsIgnored: boolean;
   #generated = 0;
-  /** Many states differ only in their messages, so the monitor needn't see their processes again. */
+  /** The combinations of local states that `watch.state` has accepted. Many states differ only in their messages. */
   readonly #allowed = new Set<string>();
-  /** Whether states at different times differ. */
+  /** Whether the time is a part of each local state, which makes many more states. */
   readonly #readsClock: boolean;
 
   constructor(
@@ -165,21 +172,20 @@ class ModelChecker {
     this.#transitions = new Transitions(this.#steps, this.#limits, exploration);
     this.#inboxes = new Inboxes({ keeps: this.#limits.copies === Infinity });
     this.#ignored = keepsIgnored ? undefined : new Ignored(this.#transitions, this.#inboxes);
-    this.#seen = watch && new MonitorStates(watch, this.#steps.eventLists, this.#steps.identities);
-    this.#seenAt = this.#steps.ids.length;
-    this.#budgetAt = this.#seenAt + 1;
-    this.#store = new StateStore(this.#budgetAt + 1);
-    this.#current = new Int32Array(this.#budgetAt + 1);
-    this.#next = new Int32Array(this.#budgetAt + 1);
+    this.#monitor =
+      watch && new MonitorStates(watch, this.#steps.eventLists, this.#steps.identities);
+    this.#monitorColumn = this.#steps.ids.length;
+    this.#budgetColumn = this.#monitorColumn + 1;
+    this.#store = new StateStore(this.#budgetColumn + 1);
+    this.#current = new Int32Array(this.#budgetColumn + 1);
+    this.#next = new Int32Array(this.#budgetColumn + 1);
     this.#firstStates = exploration.firstStates ?? FIRST_STATES;
   }
 
-  /**
-   * Returns undefined if a handler turned out to read its clock: then states at different times differ.
-   */
+  /** Returns undefined if a handler turned out to read its clock. The search then has to start over, with times. */
   explore(): Explored | undefined {
     try {
-      const answer = this.#answer();
+      const answer = this.#searchWithRestarts();
       if (this.#steps.readsClock !== this.#readsClock) return undefined;
       if (answer.verdict === 'violated') return answer;
       checkPurity(this.#steps);
@@ -187,18 +193,18 @@ class ModelChecker {
       return answer;
     } catch (error) {
       if (this.#steps.readsClock === this.#readsClock) throw error;
-      // Its steps before and after that can't be compared, so whatever it found impure may be pure.
+      // Steps from before and after the first reading of the clock can't be compared, so this error may be spurious.
       forgetBroken();
       return undefined;
     }
   }
 
-  /** Searches until no message was dropped too early. */
-  #answer(): Explored {
+  /** Starts the search again each time it turns out to have dropped a message that matters (see ignored.ts). */
+  #searchWithRestarts(): Explored {
     for (let wasted = 0; ; wasted += this.#store.size) {
       // Finding out what can be dropped mustn't cost more than it can save.
       if (wasted > this.#firstStates) this.#ignored = undefined;
-      this.#store = new StateStore(this.#budgetAt + 1);
+      this.#store = new StateStore(this.#budgetColumn + 1);
       this.#generated = 0;
       try {
         return this.#search();
@@ -214,18 +220,19 @@ class ModelChecker {
     const cells = new InternedCells(this.#transitions, this.#inboxes, this.#ignored);
     const endless = this.#exploration.watch?.end && new Endless();
     const current = this.#current.fill(0);
-    if (!this.#begin(cells, current)) return this.#violated([]);
+    if (!this.#writeInitialState(cells, current)) return this.#violated([]);
     store.add(current, -1, -1);
 
-    // All runs of `steps` steps have been tried, and the states after one more begin at `deeper`.
-    for (let state = 0, steps = 0, deeper = 1; state < store.size; state++) {
-      if (state === deeper) [steps, deeper] = [steps + 1, store.size];
+    // All runs of `steps` steps have been tried, and the states that need one step more begin at `nextLevel`.
+    for (let state = 0, steps = 0, nextLevel = 1; state < store.size; state++) {
+      if (state === nextLevel) [steps, nextLevel] = [steps + 1, store.size];
       const cut = store.size > this.#firstStates ? this.#cutShort(steps) : undefined;
       if (cut !== undefined) return cut;
       if (this.#steps.readsClock !== this.#readsClock) throw new Error('a handler read its clock');
       const violation = this.#expand(state, cells, endless);
       if (violation !== undefined) return violation;
     }
+    // A livelock is a state from which no run gets to an acceptable end.
     const doomed = endless?.doomed(store.size, (state) => {
       store.read(state, current);
       return this.#mayEnd(cells, 'goal');
@@ -235,11 +242,11 @@ class ModelChecker {
   }
 
   /**
-   * Adds the successors of a state, unless a step breaks the guarantee.
+   * Adds the successors of a state to the store. Returns the violation if a step breaks the guarantee.
    *
-   * Partial-order reduction: most steps of two processes commute, so only the order with the lower process first is
-   * tried. That doesn't go for two steps that the monitor sees, or for a message and its delivery. And liveness
-   * checking needs every step.
+   * Partial-order reduction: steps of two processes usually commute, so only the order with the lower process first is
+   * tried. After a step of `lastProcess`, lower processes are therefore skipped. The exceptions are the delivery of a
+   * message that this step sent, and pairs of steps that the monitor watches. Liveness checking needs every step.
    */
   #expand(
     state: number,
@@ -248,51 +255,56 @@ class ModelChecker {
   ): ViolatedExploration | undefined {
     const store = this.#store;
     const transitions = this.#transitions;
-    const seen = this.#seen;
-    const seenAt = this.#seenAt;
-    const budgetAt = this.#budgetAt;
+    const monitor = this.#monitor as MonitorStates;
+    const monitorColumn = this.#monitorColumn;
+    const budgetColumn = this.#budgetColumn;
     const current = this.#current;
     const row = this.#next;
     store.read(state, current);
     if (!this.#allows(cells, 'any')) return this.#violated(this.#path(state));
-    for (let i = 0; i < seenAt; i++) row[i] = current[i] as number;
-    const seenNow = current[seenAt] as number;
+    for (let i = 0; i < monitorColumn; i++) row[i] = current[i] as number;
+    const monitorNow = current[monitorColumn] as number;
+    // The transition that led to this state. It's a place in the pool, and its fields are at offsets from there.
     const last = store.how(state);
-    const skips = last >= 0 && endless === undefined && !this.#keepsIgnored;
-    const lastProcess = skips ? (transitions.pool[last + PROCESS] as number) : 0;
-    const wasWatched = skips && transitions.pool[last + WATCHED] !== 0;
+    const reduces = last >= 0 && endless === undefined && !this.#keepsIgnored;
+    const lastProcess = reduces ? (transitions.pool[last + PROCESS] as number) : 0;
+    const wasWatched = reduces && transitions.pool[last + WATCHED] !== 0;
     let isEnd = true;
-    for (let process = 0; process < seenAt; process++) {
-      const wasTried = process < lastProcess;
-      if (wasTried && !wasWatched && !isSent(transitions.pool, last, RECEIVER, process)) continue;
+    for (let process = 0; process < monitorColumn; process++) {
+      const isBeforeLast = process < lastProcess;
+      if (isBeforeLast && !wasWatched && !isSent(transitions.pool, last, RECEIVER, process))
+        continue;
       const cell = current[process] as number;
       const start = cells.expand(cell);
       const { next } = cells;
       const { pool } = transitions;
+      // `next` has a pair for each step that this cell can take: the transition, and the cell after it.
       for (let at = start; next[at] !== END; at += 2) {
         const transition = next[at] as number;
         const target = next[at + 1] as number;
         const cost = pool[transition + COST] as number;
         const watched = pool[transition + WATCHED] as number;
-        const commutes = wasTried && (!wasWatched || watched === 0);
+        const commutes = isBeforeLast && (!wasWatched || watched === 0);
         if (commutes && !isSent(pool, last, LETTER, pool[transition + ENVELOPE] as number))
           continue;
-        let budget = current[budgetAt] as number;
+        let budget = current[budgetColumn] as number;
         if (cost > 0) {
+          // Subtracts from all packed budgets at once. One that's too small borrows its guard bit, so the step is out.
           budget = (budget | GUARDS) - cost;
           if ((budget & GUARDS) !== GUARDS) continue;
           budget &= ~GUARDS;
         }
-        if (target === FAILED) this.#failed([...this.#path(state), pool[transition] as number]);
-        const seenNext = watched === 0 ? seenNow : (seen as MonitorStates).after(seenNow, watched);
-        if (seenNext === BROKEN)
+        if (target === FAILED) this.#rethrow([...this.#path(state), pool[transition] as number]);
+        const monitorNext = watched === 0 ? monitorNow : monitor.after(monitorNow, watched);
+        if (monitorNext === BROKEN)
           return this.#violated([...this.#path(state), pool[transition] as number]);
-        if (cost === NO_OP && seenNext === seenNow) continue;
+        if (cost === NO_OP && monitorNext === monitorNow) continue;
         this.#generated++;
         isEnd = false;
+        // Builds the successor: this process moves on, and each message that it sends joins its receiver's cell.
         row[process] = target;
-        row[budgetAt] = budget;
-        row[seenAt] = seenNext;
+        row[budgetColumn] = budget;
+        row[monitorColumn] = monitorNext;
         const firstSend = transition + HEAD;
         const lastSend = firstSend + 2 * (pool[transition + SENDS] as number);
         for (let send = firstSend; send < lastSend; send += 2) {
@@ -301,6 +313,7 @@ class ModelChecker {
         }
         const after = store.add(row, state, transition);
         endless?.add(state, after);
+        // Restores the receivers' cells, because the next transition reuses the row.
         for (let send = firstSend; send < lastSend; send += 2) {
           const to = pool[send] as number;
           row[to] = current[to] as number;
@@ -314,11 +327,11 @@ class ModelChecker {
 
   /** Whether a run may end in the current state. */
   #mayEnd(cells: InternedCells, moment: MonitoredMoment): boolean {
-    const seen = this.#current[this.#seenAt] as number;
-    return (this.#seen?.mayEnd(seen) ?? true) && this.#allows(cells, moment);
+    const seen = this.#current[this.#monitorColumn] as number;
+    return (this.#monitor?.mayEnd(seen) ?? true) && this.#allows(cells, moment);
   }
 
-  /** Whether the monitor has nothing against the processes of the current state. */
+  /** Whether the monitor's `state` function accepts the processes as they are in the current state. */
   #allows(cells: InternedCells, moment: MonitoredMoment): boolean {
     const { watch } = this.#exploration;
     if (watch?.state === undefined) return true;
@@ -327,7 +340,7 @@ class ModelChecker {
     try {
       if (!this.#allowed.has(key)) this.#steps.showTo(watch, locals, moment);
     } catch {
-      // The run that led here is told later, and then the monitor throws once more.
+      // The error isn't lost: the monitor throws it again when the counterexample is replayed.
       forgetBroken();
       return false;
     }
@@ -335,7 +348,7 @@ class ModelChecker {
     return true;
   }
 
-  /** The answer of a search that's past its first states. Undefined if it has to go on. */
+  /** The verdict of a search that has more than `firstStates` states. Undefined if it has to go deeper. */
   #cutShort(steps: number): Explored | undefined {
     const { firstStates, deepEnough = firstStates === undefined ? undefined : 0 } =
       this.#exploration;
@@ -347,20 +360,20 @@ class ModelChecker {
   }
 
   /** Starts every process and writes the first state. Returns false if that breaks the guarantee. */
-  #begin(cells: InternedCells, row: Int32Array): boolean {
-    const rans = this.#steps.ids.map((_, process) => this.#steps.boot(process));
-    rans.forEach(({ local }, process) => {
+  #writeInitialState(cells: InternedCells, row: Int32Array): boolean {
+    const starts = this.#steps.ids.map((_, process) => this.#steps.boot(process));
+    starts.forEach(({ local }, process) => {
       row[process] = cells.of(local, 0);
     });
-    row[this.#budgetAt] = packed(this.#limits);
-    for (const { sends, watched } of rans) {
+    row[this.#budgetColumn] = packed(this.#limits);
+    for (const { sends, watched } of starts) {
       for (const envelope of sends) {
         const { to } = this.#steps.envelopes[envelope] as { to: number };
         row[to] = cells.add(row[to] as number, envelope);
       }
-      if (this.#seen === undefined) continue;
-      row[this.#seenAt] = this.#seen.after(row[this.#seenAt] as number, watched);
-      if (row[this.#seenAt] === BROKEN) return false;
+      if (this.#monitor === undefined) continue;
+      row[this.#monitorColumn] = this.#monitor.after(row[this.#monitorColumn] as number, watched);
+      if (row[this.#monitorColumn] === BROKEN) return false;
     }
     return true;
   }
@@ -383,27 +396,34 @@ class ModelChecker {
     return path.toReversed();
   }
 
+  /** Makes a counterexample by replaying a path. With `isEnd`, the violation is that the run ends or loops there. */
   #violated(path: readonly number[], isEnd = false): ViolatedExploration {
     const covered = this.#covered();
     checkPurity(this.#steps);
-    const walk = this.#retell(path);
-    const violation = walk.judge(this.#exploration.watch as StateMonitor<unknown>, isEnd);
+    const replay = this.#replay(path);
+    const violation = replay.judge(this.#exploration.watch as StateMonitor<unknown>, isEnd);
     if (violation === undefined) throw new RuleBroken(NOT_AGAIN, 'nowhere');
-    return { verdict: 'violated', steps: path.length, trace: walk.trace, ...violation, ...covered };
+    return {
+      verdict: 'violated',
+      steps: path.length,
+      trace: replay.trace,
+      ...violation,
+      ...covered,
+    };
   }
 
   /** A handler threw. Running the whole path again throws the same error, with a trace. */
-  #failed(path: readonly number[]): never {
+  #rethrow(path: readonly number[]): never {
     checkPurity(this.#steps);
-    this.#retell(path);
+    this.#replay(path);
     throw this.#transitions.errors.get(path.at(-1) as number);
   }
 
-  #retell(path: readonly number[]): PathReplay {
+  #replay(path: readonly number[]): PathReplay {
     const play = () => {
-      const walk = new PathReplay(this.#steps);
-      for (const transition of path) walk.apply(this.#transitions.all[transition] as Transition);
-      return walk;
+      const replay = new PathReplay(this.#steps);
+      for (const transition of path) replay.apply(this.#transitions.all[transition] as Transition);
+      return replay;
     };
     this.#found?.(play);
     return play();
@@ -411,7 +431,7 @@ class ModelChecker {
 }
 
 const FIRST_STATES = 500_000;
-/** On the way to `deepEnough`. Each of the two takes up to ten seconds and 400 MB. */
+/** These two limit a search on its way to `deepEnough`. Reaching either takes up to ten seconds and 400 MB. */
 const MAX_STATES = 5_000_000;
 const MAX_HANDLERS = 300_000;
 const NOT_AGAIN =

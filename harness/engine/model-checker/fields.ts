@@ -1,3 +1,6 @@
+// Saves and restores the fields of a process. The model checker keeps one instance of each process, and loads a saved
+// local state into it before a step (step-world.ts). So a field may only hold what can be copied deeply, and anything
+// else is refused with a message that names the field.
 import { Process } from '../simulator/process.ts';
 import { constants } from '../simulator/forbid-shared-variables.ts';
 import { RuleBroken } from '../simulator/rule-broken.ts';
@@ -42,7 +45,11 @@ export function isMethod(host: object, key: string, value: unknown): boolean {
 
 const methodsOf = new WeakMap<object, ReadonlyMap<string, unknown>>();
 
-/** Copies the fields of a process. @throws RuleBroken as `copyFields` does; TooLarge */
+/**
+ * Copies the fields of a process.
+ *
+ * @throws RuleBroken as `copyFields` does; TooLarge if a field has more than `maxParts` values in it
+ */
 export function saveFields(
   instance: object,
   fields: Readonly<Record<string, unknown>>,
@@ -61,10 +68,13 @@ export function saveFields(
   return copy;
 }
 
-/** A field has too many parts. The message is its name. */
+/** A field has too many values in it. The error's message is the field's name. */
 export class TooLarge extends Error {}
 
-/** Restores a copy into an instance. They share nothing afterwards. */
+/**
+ * Loads saved fields into an instance, as a fresh copy. References to `original`, their first owner, become the
+ * instance.
+ */
 export function restoreFields(
   instance: object,
   fields: Readonly<Record<string, unknown>>,
@@ -73,15 +83,19 @@ export function restoreFields(
   new Copier('', true).putBack(instance, fields, original);
 }
 
-/** From an object to a part of it: a field, an index, or other words. Only an error message spells it out. */
+/**
+ * One step on the path to a nested value: a field, an index, or a function that words the step if an error needs it.
+ */
 type PathSegment = string | number | (() => string);
 
+/** Makes one deep copy. It remembers the objects that it has copied, so that shared and cyclic references stay so. */
 class Copier {
-  /** The number of parts that it has copied. */
+  /** The number of values that have been copied. */
   parts = 0;
   readonly #copies = new Map<object, object>();
   readonly #name: string;
   readonly #path: PathSegment[] = [];
+  /** Whether this is a restore, which writes the fields of each `UncopiedObject` back into its host. */
   readonly #putsBack: boolean;
 
   constructor(name: string, putsBack = false) {
@@ -93,7 +107,7 @@ class Copier {
     this.#copies.set(original, copy);
   }
 
-  /** Gives an object these fields and no others. Whatever referred to `original` then refers to it. */
+  /** Gives `host` these fields and no others, apart from methods. References to `original` then refer to `host`. */
   putBack(host: object, fields: Readonly<Record<string, unknown>>, original: object): object {
     this.know(original, host);
     for (const key of Object.keys(host)) {
@@ -234,7 +248,10 @@ function isFrozenThrough(value: object): boolean {
   return answer;
 }
 
-/** A copy of a constant would be another object, and code may compare a field with it: `this.best === nothing`. */
+/**
+ * Whether an object is frozen, or a constant of the code under test. Plain data of that kind is kept as it is, because
+ * code may compare a field with a constant: `this.best === nothing`.
+ */
 export function isFixed(value: object): boolean {
   return isFrozen(value) || constants.has(value);
 }
@@ -243,7 +260,7 @@ export function isPlain(value: object): boolean {
   return Array.isArray(value) || isLiteral(value);
 }
 
-/** `isExtensible` is much quicker. */
+/** Asks `isExtensible` first, because that's much quicker than `isFrozen`. */
 function isFrozen(value: object): boolean {
   return !Object.isExtensible(value) && Object.isFrozen(value);
 }
@@ -254,7 +271,10 @@ function isFunction(value: unknown): boolean {
   return typeof value === 'function';
 }
 
-/** We can't read private names (`#count`), so different states would look the same. */
+/**
+ * Whether an object's class uses private names (`#count`). We can't read those, so different states would look the
+ * same.
+ */
 function hasHidden(value: object): boolean {
   for (let at: unknown = value; at !== null && at !== Process.prototype;) {
     const { constructor } = at as { constructor?: unknown };

@@ -1,3 +1,6 @@
+// Gives equal values the same integer, their identity, so that the model checker can tell cheaply whether it has seen a
+// local state or a message before. An object is turned into the list of its parts' identities, from the inside out, and
+// that list is interned (lists.ts).
 import { doubled } from '../simulator/event-queue.ts';
 import { detailsOf, isLiteral } from '../simulator/show.ts';
 import { isFixed, isMethod, isPlain, UncopiedObject } from './fields.ts';
@@ -9,19 +12,22 @@ import { InternedLists } from './lists.ts';
  * because a loop sees it.
  */
 export class Identities {
-  /** An object is a list: what it is, and the identities of its parts. */
+  /** Each object is interned as a list: a marker of its kind, and the identities of its parts. */
   readonly #lists = new InternedLists();
   readonly #primitives = new Map<unknown, number>();
-  /** Frozen parts never change, so each is worked out once. */
+  /** The identities of objects that can't change, so that each is only worked out once. */
   readonly #frozen = new WeakMap<object, number>();
   /** The lists of the objects that are being worked out, the innermost last. */
   #stack = new Int32Array(FIRST_CAPACITY);
   #top = 0;
-  /** The number of parts so far that could still change. */
+  /**
+   * Counts the mutable objects that have been visited. If it doesn't grow during an object, that identity can be
+   * cached.
+   */
   #loose = 0;
-  /** The mutable objects of this value. It matters whether two places share one of them. */
+  /** The mutable objects in the current value. Whether two places share one of them is a part of the identity. */
   #met: object[] = [];
-  /** Their places in that list, once it's too long to search. */
+  /** The index of each object in `#met`, once that list is too long to search. */
   #places: Map<object, number> | undefined;
   #freezes = false;
 
@@ -29,13 +35,13 @@ export class Identities {
     return this.#whole(value, false);
   }
 
-  /** The same, but it freezes object literals, and the arrays inside. So they needn't be copied, or looked at again. */
+  /** Like `of`, but freezes object literals and the arrays inside them, so they needn't be copied or examined again. */
   ofFrozen(value: unknown): number {
     if (isObject(value) && isLiteral(value)) Object.freeze(value);
     return this.#whole(value, true);
   }
 
-  /** A number for some identities, or other small whole numbers, in this order. */
+  /** The identity of a sequence of identities, or of other small whole numbers. */
   ofAll(parts: readonly number[]): number {
     this.#top = 0;
     for (const part of parts) this.#push(part);
@@ -126,7 +132,7 @@ export class Identities {
     }
   }
 
-  /** The place at which it was met before, or -1. */
+  /** Returns the index of an object in `#met`, or adds the object and returns -1. */
   #meet(value: object): number {
     const met = this.#met;
     if (met.length === MAX_SEARCHED) this.#places ??= new Map(met.map((each, i) => [each, i]));
@@ -142,6 +148,7 @@ export class Identities {
     this.#stack[this.#top++] = identity;
   }
 
+  /** Takes the list from `start` on off the stack, and returns its identity. */
   #close(start: number): number {
     const list = this.#lists.numberOf(this.#stack, start, this.#top);
     this.#top = start;
@@ -159,7 +166,7 @@ function tagged(number: number, tag: number): number {
 }
 
 const [NUMBER, PRIMITIVE, OBJECT, SHARED] = [0, 1, 2, 3];
-/** All other identities are above 0. */
+/** Markers and special identities. They're negative, so they differ from all that `tagged` makes. */
 const [MINUS_ZERO, NOT_DATA, HOLE, ARRAY, MAP, SET, OF_A_CLASS] = [-1, -2, -3, -4, -5, -6, -7];
 const SMALL = 2 ** 28;
 const MAX_SEARCHED = 32;

@@ -16,6 +16,7 @@ export class DroppedTooEarly extends Error {}
 export class Ignored {
   readonly #transitions: Transitions;
   readonly #inboxes: Inboxes;
+  /** The messages that turned out to matter after all, and are never dropped again. */
   readonly #kept = new Set<number>();
   /** For each local state: the messages that were dropped there or earlier. */
   #dropped: Set<number>[] = [];
@@ -43,7 +44,7 @@ export class Ignored {
     return left;
   }
 
-  /** Drops a message if it's ignored, and says whether it is. @throws DroppedTooEarly */
+  /** Whether a message can be dropped in this local state. If so, that's recorded. @throws DroppedTooEarly */
   drops(envelope: number, local: number): boolean {
     if (this.#kept.has(envelope) || !this.#transitions.isIgnored(local, envelope)) return false;
     if (this.#dropped[local]?.has(envelope) !== true) this.#drop(envelope, local);
@@ -58,6 +59,9 @@ export class Ignored {
     for (const envelope of this.#dropped[local] ?? []) this.#drop(envelope, target);
   }
 
+  /**
+   * Marks a message as dropped in the local state `first` and all later ones, and checks that each of them ignores it.
+   */
   #drop(envelope: number, first: number): void {
     const locals = [first];
     for (const local of locals) {

@@ -1,9 +1,13 @@
 import { doubled } from '../simulator/event-queue.ts';
 import { InternedLists } from './lists.ts';
 
-/** The messages in flight to a process, as interned sorted multisets. The empty inbox is number 0. */
+/**
+ * The inboxes of the model checker. An inbox has the messages that are in flight to one process, each as its interned
+ * number (an `envelope`). They may arrive in any order, so the list is sorted, and equal inboxes get the same number.
+ * Inboxes never change: `add` and `remove` return another number. The empty inbox is number 0.
+ */
 export class Inboxes {
-  /** Keeps every message after its delivery: it can arrive again and again. */
+  /** Whether a message stays after its delivery, so that it can arrive again and again. */
   readonly #keeps: boolean;
   readonly #lists = new InternedLists();
   /** The inbox that's being made. */
@@ -18,7 +22,7 @@ export class Inboxes {
     return this.#lists.start(inbox + 1) - this.#lists.start(inbox);
   }
 
-  /** One of its messages, counted from 0. */
+  /** The nth message of an inbox, counted from 0. */
   letter(inbox: number, nth: number): number {
     return this.#lists.items[this.#lists.start(inbox) + nth] as number;
   }

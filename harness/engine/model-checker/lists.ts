@@ -1,3 +1,5 @@
+// The model checker's table of integer lists, which inboxes.ts and identities.ts use to turn a list into one number.
+// It's a hash table with linear probing in typed arrays, because a search looks up millions of lists.
 import { doubled } from '../simulator/event-queue.ts';
 import { hashOf } from './state-store.ts';
 
@@ -11,12 +13,12 @@ export class InternedLists {
   #slots = new Int32Array(2 * FIRST_CAPACITY).fill(EMPTY);
   #mask = FIRST_CAPACITY - 1;
 
-  /** The place in `items` where a list begins. It ends where the next one does. */
+  /** The place in `items` where a list begins. It ends where the next list begins. */
   start(list: number): number {
     return this.#starts[list] as number;
   }
 
-  /** The number of the list that's in a part of `source`. */
+  /** The number of the list in `source` from index `from` up to but not including `to`. An unknown list is added. */
   numberOf(source: Int32Array, from: number, to: number): number {
     const hash = hashOf(source, from, to);
     const slots = this.#slots;
@@ -54,7 +56,7 @@ export class InternedLists {
   }
 }
 
-/** A hash table of twice the size. Each slot is a hash and a number, or twice EMPTY. */
+/** Rehashes a table into one of twice the size. Each slot is a hash and a list's number, or twice EMPTY. */
 function spread(old: Int32Array): Int32Array<ArrayBuffer> {
   const slots = new Int32Array(2 * old.length).fill(EMPTY);
   const mask = old.length - 1;

@@ -6,7 +6,11 @@ import type { Identities } from './identities.ts';
 import { PairMap } from './pair-map.ts';
 import { Interned } from './interned.ts';
 
-/** The states of a `StateMonitor`, interned. Its transitions are memoized. */
+/**
+ * Runs a model's `StateMonitor` for the search. Each state of the monitor gets a number (`seen`), and so does each list
+ * of events that a step shows it (`happened`, where 0 is the empty list). So the monitor only has to judge each pair of
+ * them once.
+ */
 export class MonitorStates {
   readonly #seen = new Interned<unknown>();
   readonly #watch: StateMonitor<unknown>;
@@ -32,7 +36,7 @@ export class MonitorStates {
     return known >= 0 ? known : this.#judge(seen, happened);
   }
 
-  /** Whether a run may end like this. */
+  /** Whether the monitor's `end` allows a run to end in this state. */
   mayEnd(seen: number): boolean {
     try {
       checkUnusedResult(this.#watch.end?.(this.#seen.all[seen]), "The watch's end");
@@ -51,7 +55,8 @@ export class MonitorStates {
 
   #judge(seen: number, happened: number): number {
     const kept = this.#seen.all[seen];
-    // Invariants filter their past again and again, several times slower in a frozen array. So it gets a copy.
+    // Invariants filter their past again and again, which is several times slower in a frozen array, so they get a
+    // copy.
     let value = Array.isArray(kept) ? [...kept] : kept;
     try {
       for (const event of this.#eventLists[happened] as readonly UntimedEvent[]) {
@@ -68,5 +73,5 @@ export class MonitorStates {
   }
 }
 
-/** The number of no state. */
+/** Stands in for the monitor's state after a step that breaks the guarantee. */
 export const BROKEN = -2;

@@ -1,8 +1,9 @@
 import { Identities } from './identities.ts';
 
 /**
- * The `start` and `next` of a watch that shows the model checker a number for each state. Only the variables that an
- * event has changed are compared, and none is frozen, which would slow every invariant down.
+ * Speeds up a monitor whose state is a large object. It wraps the monitor's `start` and `next`, so that the model
+ * checker only sees a number for each state. Otherwise the checker would compare the whole state after each event, and
+ * freeze it, which slows every invariant down. Here, only the variables that an event has replaced are compared.
  */
 export function numbered<S extends object, Rest extends unknown[]>(
   start: S,

@@ -1,3 +1,5 @@
+// The model checker's search keeps no traces, only the transitions that led to each state. This file runs the handlers
+// along one such path again, and writes an ordinary `Trace`, so that a counterexample is shown like any other failure.
 import { checkUnusedResult, refusePromise } from '../slips/results.ts';
 import { snapshot, type FieldCopies } from '../simulator/changes.ts';
 import type { DiskLoss } from '../simulator/disk.ts';
@@ -14,7 +16,7 @@ import { type Transition, USUAL_LOSSES } from './transitions.ts';
 import type { Local, Observer } from './step-world.ts';
 import type { MessageInFlight, StepRunner, Stimulus } from './steps.ts';
 
-/** Something that may happen next, if nothing goes wrong. */
+/** A transition that isn't a fault. */
 export type FaultFreeTransition = Extract<
   Transition,
   { readonly kind: 'deliver' | 'timeout' | 'call' }
@@ -22,9 +24,9 @@ export type FaultFreeTransition = Extract<
 
 /** A violation that the monitor found. */
 export interface Thrown {
-  /** The error that it threw. */
+  /** The error that the monitor threw. */
   readonly by: unknown;
-  /** The index of the entry at which it threw. */
+  /** The index of the trace entry at which it threw. */
   readonly mark: number;
 }
 
@@ -42,9 +44,11 @@ export class PathReplay {
   #nowMs = 0;
   /** For each message: its sends that haven't arrived yet, oldest first. */
   readonly #onTheWay = new Map<number, number[]>();
+  /** For each process: the number of its current local state. */
   readonly #locals: number[];
   /** For each process and timer: the entry that set it. */
   readonly #timers = new Map<string, number>();
+  /** For each process: the entry of its latest crash. */
   readonly #crashed = new Map<number, number>();
   /** The entry of the handler that runs now, or ran last. */
   #handler = NO_CAUSE;
@@ -54,7 +58,7 @@ export class PathReplay {
   constructor(steps: StepRunner) {
     this.steps = steps;
     this.trace = new Trace(steps.ids);
-    WALKS.set(this.trace, this);
+    REPLAYS.set(this.trace, this);
     settings.onWorld?.(this.trace);
     this.trace.changes = new Map();
     this.#locals = steps.ids.map((_, process) => {
@@ -68,9 +72,9 @@ export class PathReplay {
     });
   }
 
-  /** The walk that wrote a trace, if one did. */
+  /** The replay that wrote a trace, if one did. */
   static of(trace: Trace): PathReplay | undefined {
-    return WALKS.get(trace);
+    return REPLAYS.get(trace);
   }
 
   /** Everything that may happen now, except for faults. */
@@ -175,10 +179,10 @@ export class PathReplay {
 
   /** Writes the events of a process. */
   #observer(process: number): Observer {
-    return { happens: (event) => this.#tell(process, event) };
+    return { happens: (event) => this.#recordEvent(process, event) };
   }
 
-  #tell(process: number, event: UntimedEvent): void {
+  #recordEvent(process: number, event: UntimedEvent): void {
     const { kind } = event;
     switch (kind) {
       case 'start':
@@ -226,6 +230,7 @@ export class PathReplay {
     this.#onTheWay.set(envelope, [...(this.#onTheWay.get(envelope) ?? []), sent]);
   }
 
+  /** Takes the oldest copy of a message off the network, and returns the entry of its send. */
   #take(envelope: number): number {
     const sent = this.#onTheWay.get(envelope)?.shift();
     if (sent === undefined) throw new Error('a run is told in another way than it was found');
@@ -241,4 +246,4 @@ export class PathReplay {
   }
 }
 
-const WALKS = new WeakMap<Trace, PathReplay>();
+const REPLAYS = new WeakMap<Trace, PathReplay>();

@@ -1,3 +1,5 @@
+// The model checker memoizes each step, which is only sound if a handler depends on nothing but its fields, its disk
+// and the event. So after a search, explore.ts has a sample of the steps run a second time here.
 import { RuleBroken } from '../simulator/rule-broken.ts';
 import { forgetBroken } from '../simulator/running.ts';
 import { Runaway } from '../simulator/runaway.ts';
@@ -29,7 +31,10 @@ function isSame({ identities }: StepRunner, a: StepResult, b: StepResult): boole
   return a.local === b.local && identities.of(a.happened) === identities.of(b.happened);
 }
 
-/** Explains the difference, and names the line behind it. */
+/**
+ * Makes the error for a step that came out differently. It runs the step once more, to find the line that's
+ * responsible.
+ */
 function impure(steps: StepRunner, { local, stimulus, ran }: Remembered): RuleBroken {
   const id = steps.ids[steps.processOf(local)] as string;
   let now;

@@ -1,7 +1,10 @@
 import { here } from '../simulator/stack.ts';
 import type { Observer } from './step-world.ts';
 
-/** Records which line of the code under test does what, while a step runs again. */
+/**
+ * Records which line of the code under test causes each event of a step, and touches each field. The model checker runs
+ * a step again with this observer when an error message needs a line, as in purity.ts.
+ */
 export class SourceLineRecorder implements Observer {
   /** For each event: the line that caused it. */
   readonly places: (string | undefined)[] = [];
@@ -12,7 +15,7 @@ export class SourceLineRecorder implements Observer {
     this.places.push(here());
   }
 
-  /** Records the lines that use the fields of the process. */
+  /** Runs a handler, with the process's fields temporarily replaced by accessors that record the calling line. */
   during(instance: object, run: () => void): void {
     const fields = Object.entries(instance).filter(([, value]) => typeof value !== 'function');
     for (const [key, value] of fields) this.#watch(instance, key, value);

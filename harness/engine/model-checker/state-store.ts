@@ -6,11 +6,14 @@ export class StateStore {
   /** The number of states. They're numbered from 0, in the order in which they were found. */
   size = 0;
   readonly #width: number;
-  /** After each row come the state before it, and the transition between them. */
+  /**
+   * The rows, in pages of a fixed size. Each row is followed by its state's predecessor, and the transition from there.
+   */
   readonly #pages: Int32Array[] = [];
   /**
-   * The bits of the mask hold a state plus one, and the others the same bits of its hash. A search spends much of its
-   * time waiting for this table, so it's as small as can be.
+   * The hash table, with linear probing. The low bits of a slot (`#mask`) hold a state's number plus one, so 0 is
+   * empty, and the high bits are those of the state's hash. A search spends much of its time waiting for this table to
+   * be read from memory, so it's as small as can be.
    */
   #slots = new Int32Array(FIRST_CAPACITY);
   #mask = FIRST_CAPACITY - 1;
@@ -19,7 +22,10 @@ export class StateStore {
     this.#width = width;
   }
 
-  /** Adds a state, unless it's known: its row, its predecessor, and the transition between them. Returns its number. */
+  /**
+   * Adds a state unless it's known, and returns its number. `from` is its predecessor, and `how` the transition from
+   * there.
+   */
   add(row: Int32Array, from: number, how: number): number {
     const hash = hashOf(row, 0, this.#width);
     const slots = this.#slots;
@@ -46,12 +52,12 @@ export class StateStore {
     return this.#pageOf(state)[this.#startOf(state) + this.#width] as number;
   }
 
-  /** The transition that led to this state, by its place in the pool. */
+  /** The transition that led to this state, by its place in the pool of transitions.ts. */
   how(state: number): number {
     return this.#pageOf(state)[this.#startOf(state) + this.#width + 1] as number;
   }
 
-  /** Its size in bytes. */
+  /** The memory that the store takes. */
   get bytes(): number {
     return 4 * (this.#pages.length * (IN_PAGE + 1) * (this.#width + 2) + this.#slots.length);
   }

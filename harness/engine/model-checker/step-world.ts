@@ -1,3 +1,6 @@
+// The sandbox in which the model checker runs the real handlers of one process. It stands in for the simulator: it
+// loads a saved local state into the process, runs one step, and only records what that sends, writes and sets.
+// steps.ts has one sandbox for each process, and interns the results.
 import type { DiskLoss, SavedDisk } from '../simulator/disk.ts';
 import { Host, type Maker, makeProcess, type World } from '../simulator/host.ts';
 import type { Process, ProcessId } from '../simulator/process.ts';
@@ -11,11 +14,11 @@ import { restoreFields } from './fields.ts';
 export interface Local {
   readonly process: number;
   readonly fields: Readonly<Record<string, unknown>>;
-  /** The instance that had these fields. One of them may refer to it. */
+  /** The instance that these fields were saved from. A field may refer to it. */
   readonly owner: object;
   readonly disk: SavedDisk;
   readonly timers: readonly SetTimer[];
-  /** The number of calls that it has made. */
+  /** How many of its one-time calls the process has made. */
   readonly calls: number;
   readonly clockMs: number;
 }
@@ -40,7 +43,9 @@ export interface Observer {
 export class StepWorld {
   readonly index: number;
   happened: UntimedEvent[] = [];
+  /** The step's messages to other processes. */
   sent: { readonly to: number; readonly message: unknown }[] = [];
+  /** Whether the step has read its clock. */
   readsClock = false;
   #observer: Observer | undefined;
   readonly #host: Host;
@@ -50,9 +55,9 @@ export class StepWorld {
   #timers: readonly SetTimer[] = [];
   #batch = 0;
   #clockMs = 0;
-  /** Messages to itself that it hasn't received yet. */
+  /** The messages that the process has sent to itself, and hasn't received yet. */
   #own: unknown[] = [];
-  /** The fields and the disk as they are now, if they're known. Then they needn't be restored. */
+  /** The saved fields and disk that the process is known to have right now, which `begin` then needn't restore. */
   #fields: Local['fields'] | undefined;
   #disk: SavedDisk | undefined;
 
@@ -98,7 +103,7 @@ export class StepWorld {
     this.#fields = undefined;
   }
 
-  /** The process in a local state, to look at until the next step. */
+  /** Loads a local state, and returns the process. It's only valid until the next step. */
   at(local: Local): Process {
     this.begin(local);
     return this.#instance;
@@ -158,7 +163,7 @@ export class StepWorld {
     );
   }
 
-  /** The local state after the step, when it has made so many calls. */
+  /** The local state after the step. `calls` is the number of one-time calls that the process has made by then. */
   local(calls: number): Local {
     this.#disk ??= this.#host.contents.save();
     return {
@@ -172,7 +177,9 @@ export class StepWorld {
     };
   }
 
-  /** Remembers that the instance has these fields now. */
+  /**
+   * Notes that the instance's fields equal these saved ones, so a next step from the same state needn't restore them.
+   */
   isAt({ fields }: Local): void {
     this.#fields = fields;
   }
@@ -196,7 +203,7 @@ export class StepWorld {
     this.#look(() => this.#host.receive(message, from));
   }
 
-  /** Delivers its messages to itself, unless it crashed. */
+  /** Delivers the messages that the process has sent to itself, unless it has crashed. They belong to the same step. */
   #settle(): void {
     for (let i = 0; this.#own.length > 0 && !this.#host.hasCrashed; i++) {
       if (i > MAX_OWN_MESSAGES) {
@@ -209,6 +216,7 @@ export class StepWorld {
     }
   }
 
+  /** Runs a handler, through the observer if that wants to watch it. */
   #look(run: () => void): void {
     if (this.#observer?.during === undefined) run();
     else this.#observer.during(this.#instance, run);

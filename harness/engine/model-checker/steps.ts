@@ -1,3 +1,6 @@
+// The layer of the model checker that runs the code under test. transitions.ts asks it what one step does to one
+// process, and it runs that step in the process's sandbox (step-world.ts). Throughout, `local` is the number of a local
+// state, `envelope` that of a message with its sender and receiver, and `process` an index in `ids`.
 import { checkUnusedResult } from '../slips/results.ts';
 import type { DiskLoss, SavedDisk } from '../simulator/disk.ts';
 import type { ProcessId } from '../simulator/process.ts';
@@ -37,18 +40,18 @@ export interface MessageInFlight {
   readonly message: unknown;
 }
 
-/** The outcome of a step: local states and messages by their numbers. */
+/** The outcome of a step. The local state after it and the messages that it sends are given by their numbers. */
 export interface StepResult {
   readonly local: number;
   readonly sends: readonly number[];
   readonly happened: readonly UntimedEvent[];
-  /** The number of its watched events; 0 if there are none. */
+  /** The index in `eventLists` of the step's events that the monitor watches. It's 0 if there are none. */
   readonly watched: number;
   /** The number of effects. The process might have crashed after each of them. */
   readonly effects: number;
 }
 
-/** A step, and its outcome. */
+/** A step and its outcome, kept so that purity.ts can run it again and compare. */
 export interface Remembered {
   readonly local: number;
   readonly stimulus: Stimulus;
@@ -74,10 +77,10 @@ export class StepRunner {
   readsClock = false;
   /** The number of steps that were run. */
   runs = 0;
-  /** A sample of them, for `checkPurity`. */
+  /** An evenly spaced sample of the steps that were run, for `checkPurity`. */
   remembered: Remembered[] = [];
   readonly #sandboxes: readonly StepWorld[];
-  /** Most steps leave the disk as it was. */
+  /** Caches the identity of each saved disk, because most steps leave the disk as it was. */
   readonly #disks = new WeakMap<SavedDisk, number>();
   readonly #watches: (event: UntimedEvent) => boolean;
 
@@ -106,7 +109,7 @@ export class StepRunner {
     const sandbox = this.#sandboxes[process] as StepWorld;
     sandbox.begin(undefined, observer);
     sandbox.start();
-    return this.#ran(sandbox, 0);
+    return this.#resultOf(sandbox, 0);
   }
 
   /** Runs a step from a local state. @throws what the handler throws */
@@ -116,12 +119,12 @@ export class StepRunner {
     return ran;
   }
 
-  /** Runs a step a second time. @throws what the handler throws */
+  /** Runs a step without counting or sampling it. @throws what the handler throws */
   runAgain(local: number, stimulus: Stimulus, observer?: Observer): StepResult {
-    const { sandbox, calls } = this.#do(local, stimulus, observer);
+    const { sandbox, calls } = this.#execute(local, stimulus, observer);
     if (sandbox.readsClock) this.readsClock = true;
     try {
-      return this.#ran(sandbox, calls, MAX_PARTS);
+      return this.#resultOf(sandbox, calls, MAX_PARTS);
     } catch (error) {
       if (!(error instanceof TooLarge)) throw error;
       const field = `${this.ids[sandbox.index]}.${error.message}`;
@@ -136,11 +139,11 @@ export class StepRunner {
   /** Runs a step again, and records which line does what. @throws what the handler throws */
   runClosely(local: number, stimulus: Stimulus) {
     const look = new SourceLineRecorder();
-    const { sandbox } = this.#do(local, stimulus, look);
+    const { sandbox } = this.#execute(local, stimulus, look);
     return { look, happened: sandbox.happened, fields: sandbox.fields };
   }
 
-  #do(
+  #execute(
     local: number,
     stimulus: Stimulus,
     observer: Observer | undefined,
@@ -235,12 +238,13 @@ export class StepRunner {
     return (this.locals[local] as Local).process;
   }
 
+  /** The number of a message with its sender and receiver. */
   envelope(from: number, to: number, message: unknown): number {
     const identity = this.identities.ofAll([from, to, this.identities.of(message)]);
     return this.#envelopes.numberOf(identity, () => ({ from, to, message }));
   }
 
-  /** The number of the watched events among these. */
+  /** Picks the events that the monitor watches, and returns the index of that list in `eventLists`. */
   watched(happened: readonly UntimedEvent[]): number {
     const watched = happened.filter(this.#watches);
     return watched.length === 0
@@ -248,7 +252,7 @@ export class StepRunner {
       : this.#watched.numberOf(this.identities.of(watched), () => watched);
   }
 
-  #ran(sandbox: StepWorld, calls: number, maxParts?: number): StepResult {
+  #resultOf(sandbox: StepWorld, calls: number, maxParts?: number): StepResult {
     const { index, sent, happened, effects } = sandbox;
     const sends = sent.map(({ to, message }) => this.envelope(index, to, message));
     const local = this.#intern(sandbox.local(calls), maxParts);
@@ -256,14 +260,16 @@ export class StepRunner {
     return { local, sends, happened, watched: this.watched(happened), effects };
   }
 
+  /** One in this many steps joins the sample. When that's full, half of it is dropped, and the stride doubles. */
   #stride = 1;
 
   #remember(step: Remembered): void {
-    if (this.remembered.push(step) < 2 * SECOND_LOOKS) return;
+    if (this.remembered.push(step) < 2 * PURITY_SAMPLES) return;
     this.remembered = this.remembered.filter((_, i) => i % 2 === 1);
     this.#stride *= 2;
   }
 
+  /** The number of a local state. Its fields are only copied if the state is new. */
   #intern(local: Local, maxParts: number | undefined): number {
     const { process, fields, disk, timers, calls, clockMs } = local;
     const { identities, readsClock } = this;
@@ -280,7 +286,9 @@ export class StepRunner {
     }));
   }
 
-  /** Sorted, because a process can't see in which order it wrote its keys. */
+  /**
+   * The identity of a disk's contents. The keys are sorted, because a process can't see in which order it wrote them.
+   */
   #identityOf(disk: SavedDisk): number {
     let identity = this.#disks.get(disk);
     if (identity === undefined) {
@@ -297,7 +305,9 @@ export class StepRunner {
   }
 }
 
-/** A search copies each field up to 300,000 times. In such small systems, honest ones have a few dozen parts. */
+/**
+ * The most values in one field. A search copies each field up to 300,000 times, and right code has a few dozen values.
+ */
 const MAX_PARTS = 20_000;
-/** At least so many steps are run a second time, if there are that many. */
-const SECOND_LOOKS = 200;
+/** At least this many steps are run a second time, if there are that many. */
+const PURITY_SAMPLES = 200;

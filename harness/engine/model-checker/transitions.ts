@@ -1,3 +1,6 @@
+// Works out which steps a process can take from a local state, with and without faults, and what each leads to. Each is
+// run once (steps.ts), and its outcome is then stored as integers, which the search's inner loop (explore.ts) reads
+// directly. `local` is the number of a local state, and `envelope` that of a message.
 import type { DiskLoss } from '../simulator/disk.ts';
 import { forgetBroken } from '../simulator/running.ts';
 import { checkMemory } from '../simulator/runaway.ts';
@@ -24,8 +27,9 @@ export const USUAL_LOSSES: readonly DiskLoss[] = ['nothing', 'unflushed'];
 export const BUDGETS = ['loses', 'copies', 'crashes', 'timeouts'] as const;
 
 /**
- * The enabled transitions of each local state, memoized. They're in lists in one large array of numbers, the pool:
- * first their count, then each transition as HEAD numbers and two more for each message that it sends.
+ * The enabled transitions of each local state, memoized. They're stored as lists in one large array of integers, the
+ * `pool`. A list begins with its number of transitions. Each of those takes HEAD integers (its index in `all`, then the
+ * fields from TARGET to ENVELOPE below), and two more for each message that it sends: the receiver and the envelope.
  */
 export class Transitions {
   readonly all: Transition[] = [];
@@ -35,10 +39,14 @@ export class Transitions {
   readonly #steps: StepRunner;
   readonly #limits: Required<Budgets>;
   readonly #losses: readonly DiskLoss[];
-  /** Then a message that changes nothing still matters: it's gone, although it might have helped later. */
+  /**
+   * Whether the monitor judges how runs end. If so, even a delivery that changes nothing counts as a transition,
+   * because it uses up a message that might have helped later.
+   */
   readonly #judgesEnds: boolean;
-  /** For each process. */
+  /** For each process: whether it may crash. */
   readonly #mayCrash: readonly boolean[];
+  /** The memoized results of `on` and `own`. */
   readonly #on = new PairMap();
   readonly #own: number[] = [];
   #top = 0;
@@ -55,7 +63,7 @@ export class Transitions {
     this.#mayCrash = steps.ids.map((id) => limits.crashes > 0 && (mayCrash?.includes(id) ?? true));
   }
 
-  /** The place in the pool of the transitions that a message makes possible. */
+  /** The place in the pool of the list of what can happen with a message: it arrives, a copy arrives, or it's lost. */
   on(local: number, envelope: number): number {
     const known = this.#on.get(local, envelope);
     if (known >= 0) return known;
@@ -80,7 +88,7 @@ export class Transitions {
     return this.pool[list] === 0;
   }
 
-  /** Like `on`, for those that need no message: calls, timers and crashes. */
+  /** The place in the pool of the list of transitions that need no message: calls, timeouts and crashes. */
   own(local: number): number {
     const known = this.#own[local];
     if (known !== undefined) return known;
@@ -93,7 +101,7 @@ export class Transitions {
       }
     }
     if (this.#crashesIn(local)) {
-      // Without unflushed data, they're all the same.
+      // Without unflushed data, all kinds of loss have the same outcome.
       const losses = this.#steps.hasUnflushed(local) ? this.#losses : this.#losses.slice(0, 1);
       for (const loss of losses) this.#step(local, { kind: 'crash', loss }, this.price('crashes'));
     }
@@ -114,7 +122,7 @@ export class Transitions {
     return this.#mayCrash[this.#steps.locals[local]?.process as number] === true;
   }
 
-  /** Begins a list. */
+  /** Begins an empty list in the pool, and returns its place. */
   #begin(): number {
     this.#reserve(1);
     this.#list = this.#top++;
@@ -157,7 +165,7 @@ export class Transitions {
     return { kind: 'lose', process: NETWORK, from: sender, to: receiver, message, why: LOST };
   }
 
-  /** The amount that a transition subtracts from a budget. */
+  /** What using up one unit of this budget subtracts from the packed budgets. */
   price(budget: keyof Budgets): number {
     return this.#limits[budget] === Infinity ? FREE : 1 << (BUDGET_BITS * BUDGETS.indexOf(budget));
   }
@@ -198,17 +206,18 @@ export class Transitions {
   }
 }
 
-/**
- * The places of a transition's numbers in the pool, after its own number. Each message is a process and an
- * envelope.
- */
+/** The fields of a transition, as offsets from its place in the pool. TARGET is the local state after it. */
 export const TARGET = 1;
+/** The number of the list of events that the monitor sees; 0 if there are none. */
 export const WATCHED = 2;
+/** What the transition subtracts from the packed budgets, or NO_OP. */
 export const COST = 3;
+/** How many messages the transition sends. */
 export const SENDS = 4;
 export const PROCESS = 5;
 /** The message that arrives or gets lost; -1 if there's none. */
 export const ENVELOPE = 6;
+/** The offset at which the sent messages begin. */
 export const HEAD = 7;
 
 /** Whether a transition sends something to a process (RECEIVER), or sends a certain message (LETTER). */
@@ -245,7 +254,7 @@ export const GUARDS = BUDGETS.reduce(
   0,
 );
 
-/** All budgets in one number. Nothing is ever subtracted from one without a limit. */
+/** Packs all budgets into one number. An unlimited one is stored as 0, since nothing is ever subtracted from it. */
 export function packed(limits: Required<Budgets>): number {
   return BUDGETS.reduce((bits, budget, i) => {
     const limit = limits[budget] === Infinity ? 0 : limits[budget];

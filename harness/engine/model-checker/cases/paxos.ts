@@ -1,14 +1,12 @@
+// A test case for the model checker: single-decree Paxos behind a register. It follows the example `paxos` of the model
+// checker Stateright (github.com/stateright/stateright, examples/paxos.rs), so our tests can compare the numbers of
+// states. Every server is proposer, acceptor and learner. Each client puts one value, and then gets.
 import { Process, type ProcessId } from '../../simulator/process.ts';
 import { linearizable } from '../../linearizability/linearizability.ts';
 import { register } from '../../linearizability/models.ts';
 import { type ClientEvent, operationsOf, unfold } from '../../linearizability/unfolding.ts';
 import type { Exploration, UntimedEvent } from '../exploration.ts';
 
-/**
- * Single-decree Paxos behind a register, as in the example `paxos` of the model checker Stateright
- * (github.com/stateright/stateright, examples/paxos.rs), whose numbers of states are known: every
- * server is proposer, acceptor and learner; each client puts one value, and then gets.
- */
 type Ballot = readonly [round: number, server: number];
 type Proposal = readonly [request: number, client: ProcessId, value: string];
 type Accepted = readonly [Ballot, Proposal] | null;
@@ -27,7 +25,7 @@ type Message =
 class Server extends Process<Message> {
   ballot: Ballot = [0, 0];
   proposal: Proposal | null = null;
-  /** By the places of the servers, so that the order of the answers leaves no trace. */
+  /** Indexed by server, so that the order in which the answers arrive doesn't make states differ. */
   prepares: (Accepted | undefined)[] = [];
   accepts: boolean[] = [];
   accepted: Accepted = null;

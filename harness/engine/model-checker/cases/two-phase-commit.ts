@@ -1,11 +1,9 @@
+// A test case for the model checker, whose number of states is known: two-phase commit as Lamport specified it in TLA+
+// ("Consensus on transaction commit", Gray and Lamport 2006, appendix; the module TwoPhase). Resource managers prepare
+// or abort by themselves, and a message that was sent can be received again and again.
 import { Process, type ProcessId } from '../../simulator/process.ts';
 import type { Exploration } from '../exploration.ts';
 
-/**
- * Two-phase commit as Lamport specified it in TLA+ ("Consensus on transaction commit", Gray and Lamport
- * 2006, appendix; the module TwoPhase): resource managers prepare or abort by themselves, and a message
- * that was sent can be received again and again.
- */
 type Message = 'prepared' | 'commit' | 'abort';
 
 class ResourceManager extends Process<Message> {
@@ -33,7 +31,7 @@ class ResourceManager extends Process<Message> {
 
 class TransactionManager extends Process<Message> {
   state: 'init' | 'done' = 'init';
-  /** In one order from the start, so that who came first leaves no trace. */
+  /** Has all its keys from the start, so that the order in which the messages arrive doesn't make states differ. */
   readonly prepared: Record<ProcessId, boolean> = Object.fromEntries(
     this.everyone.filter((id) => id !== this.id).map((id) => [id, false]),
   );
