@@ -1,3 +1,7 @@
+// The contract between an exercise and the game `npm run catch`, in which people draw a schedule, predict what the
+// right code does in it, and so catch mutants (wrong versions of that code). An exercise's `Game` lists the kinds of
+// rows that may be drawn. The functions here parse, complete and print such rows, for the game's page and for its
+// checks.
 import { type Schedule, readSchedule, type Row } from '../scripted/schedule.ts';
 
 /**
@@ -5,11 +9,11 @@ import { type Schedule, readSchedule, type Row } from '../scripted/schedule.ts';
  * test file plays it.
  */
 export interface Game {
-  /** What the words in its rows mean. The page has it folded. */
+  /** Explains the words in the game's rows. The page shows it in a fold. */
   readonly legend: string;
-  /** An example that catches something. A run begins with its columns. */
+  /** An example schedule that catches some mutant. A new run begins with its columns. */
   readonly begin: string;
-  /** How few and how many numbered columns there may be. Default: as in the first schedule. */
+  /** The least and the most numbered columns (`a1`, `a2`, …) in a run. Default: as many as `begin` has. */
   readonly sizes?: readonly [least: number, most: number];
   readonly moves: readonly GameMove[];
 }
@@ -21,19 +25,22 @@ export interface Game {
 export interface GameMove {
   /** `{p1|p2} proposes [x|y|nothing]` */
   readonly deed: string;
-  /** The label of its button, in at most five words: `restart a server`. */
+  /** The label of the move's button, in at most five words: `restart a server`. */
   readonly means: string;
-  /** What decides its answers and predictions. People read it when they get one wrong. */
+  /** Explains what decides the move's answers and predictions. People read it when they get one wrong. */
   readonly rule?: string;
-  /** For the numbered columns, or for all if none has a number. Not for that of whoever does it. */
+  /**
+   * The possible cells in the numbered columns, or in all if none has a number, except in that of the process that
+   * acts.
+   */
   readonly answers?: readonly string[];
-  /** For the column of whoever does it. */
+  /** The possible cells in the column of the process that acts. */
   readonly own?: readonly string[];
-  /** For other columns, by name. */
+  /** The possible cells in other columns, by name. */
   readonly in?: Readonly<Record<string, readonly string[]>>;
-  /** It says how the run begins, so the page adds it at the top. */
+  /** Whether the row says how the run begins, so that the page adds it at the top. */
   readonly isFirst?: true;
-  /** All its cells usually say the same, so choosing one answer chooses all. */
+  /** Whether the row's cells usually all say the same, so that choosing one answer chooses all. */
   readonly isUnanimous?: true;
 }
 
@@ -47,10 +54,10 @@ export interface ActionPart {
 /** The id of the guarantee that's made of the runs in a test file. */
 export const YOUR_RUNS = 'your-runs';
 
-/** The file in an exercise's folder that people are invited to. We never ship one, so no update touches it. */
+/** The file in an exercise's folder for people's own tests. We never ship one, so no update touches it. */
 export const OWN_TESTS = 'mine.test.ts';
 
-/** A drawn run as code for that file. Only its first run names `drawingFile`, because a second import is a syntax error. */
+/** A drawn run as code for `OWN_TESTS`. `drawingFile` adds the imports, so pass it only for the file's first run. */
 export function asTest(run: string, drawingFile?: string): string {
   const imports = `import { yourRuns } from '#harness';\nimport { drawing } from './${drawingFile}';\n\n`;
   // A run may come from somebody's link, and mustn't become code.
@@ -59,8 +66,9 @@ export function asTest(run: string, drawingFile?: string): string {
 }
 /** A prediction that nobody has made yet. */
 export const OPEN = '?';
+/** The cell of a process that the row doesn't reach. */
 export const EMPTY = '·';
-/** There's a record for each of these numbers of rows. More than the last don't count. */
+/** The game keeps a best score for each of these numbers of rows. Rows beyond the last number don't count. */
 export const LEVELS: readonly number[] = [4, 8, 12];
 export const MAX_ROWS = Math.max(...LEVELS);
 
@@ -75,7 +83,7 @@ export function isAnswering(id: string, columns: readonly string[]): boolean {
   return own.length === 0 || own.includes(id);
 }
 
-/** The parts of a move, each with its first option, or open. */
+/** Splits a move's action into its parts. Each choice is set to its first option, and each prediction is `OPEN`. */
 export function partsOf(
   { deed }: Pick<GameMove, 'deed'>,
   columns: readonly string[],
@@ -105,6 +113,7 @@ export function moveIn(
   return undefined;
 }
 
+/** Matches a text against parts, and returns them with the options that it has chosen. Undefined if it doesn't fit. */
 function fitted(
   text: string,
   [part, ...others]: readonly ActionPart[],
@@ -117,7 +126,7 @@ function fitted(
   return undefined;
 }
 
-/** Each way to fill in these parts. Those that `varies` refuses stay as they are. */
+/** Every text that these parts can spell. A part for which `varies` is false keeps its current words. */
 export function spellings(
   parts: readonly ActionPart[],
   varies = (_: ActionPart) => true,
@@ -142,7 +151,7 @@ export function answersIn(
   return all.flatMap((words) => spellings(partsOf({ deed: words }, columns)));
 }
 
-/** The row with only its valid answers. A cell that can't stay empty is open. */
+/** The row with only its valid answers. A cell that has none and can't stay empty becomes `OPEN`. */
 export function completed({ deed, answers }: Row, columns: readonly string[], game: Game): Row {
   const cells = columns.flatMap((id) => {
     const possible = answersIn(id, deed, columns, game);
@@ -154,11 +163,12 @@ export function completed({ deed, answers }: Row, columns: readonly string[], ga
   return { deed, answers: new Map(cells) };
 }
 
+/** Whether a row still has a prediction or a cell to fill in. */
 export function isOpen({ deed, answers }: Row): boolean {
   return deed.includes(OPEN) || [...answers.values()].includes(OPEN);
 }
 
-/** The columns of the first schedule, with so many numbered ones. */
+/** The columns of the game's example schedule, but with `size` numbered ones. */
 export function columnsOf({ begin }: Game, size: number): readonly string[] {
   const { columns } = readSchedule(begin);
   const [first = ''] = numbered(columns);
@@ -191,7 +201,7 @@ export function runIn(text: string, game: Game): Schedule | undefined {
   }
 }
 
-/** The text that `readSchedule` reads. */
+/** Prints a schedule as a table that `readSchedule` can read. */
 export function drawn({ columns, rows }: Schedule): string {
   const lines = [
     ['', ...columns],

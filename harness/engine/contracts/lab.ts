@@ -41,7 +41,7 @@ export interface Result {
   readonly job: string;
   /** In the order of the seeds; empty if the job failed. */
   readonly samples: readonly Sample[];
-  /** The reason why it couldn't be measured: a step that's still to do, or an error. */
+  /** Why the job couldn't be measured: a step that's still to do, or an error. */
   readonly trouble?: AttemptError | undefined;
 }
 

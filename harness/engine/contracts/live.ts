@@ -1,3 +1,6 @@
+// The contract between an exercise and `npm run live` (apps/live/), which runs the exercise's classes as real operating
+// system processes. An exercise says which processes to start, what to ask them, and how to judge the recorded trace.
+// It may also open a door, through which real clients such as curl reach its servers.
 import type { Call } from '../model-checker/exploration.ts';
 import type { Maker } from '../simulator/host.ts';
 import type { ExampleMessage } from '../simulator/message-fields.ts';
@@ -12,8 +15,8 @@ export interface Live<P extends Process<never> = Process<never>> {
   /** One message of each type. A message without one of these fields is refused. */
   readonly messages?: readonly ExampleMessage[];
   /**
-   * What a process is asked for next. `nth` counts from 1. It's asked again when that has ended, or after a second.
-   * Clients are asked, or all processes if there are none.
+   * Returns the nth request (from 1) that a process is to make. The next follows when that has ended, or after a
+   * second. The clients make the requests, or all processes if there are no clients.
    */
   readonly request?: (id: ProcessId, nth: number) => Pick<Call<P>, 'label' | 'act'>;
   /** Whether processes note `{ leads: number }`, and another takes over from one that's cut off. `--cuts` needs it. */
@@ -28,11 +31,14 @@ export interface Live<P extends Process<never> = Process<never>> {
   readonly judge: (trace: Trace) => void;
 }
 
-/** Translates between the gateway's log entries and the exercise's messages. */
+/**
+ * A door for an exercise with a replicated log. The gateway, which serves the real clients, turns their requests into
+ * commands for that log. This translates between its commands and the exercise's messages.
+ */
 export interface GatewayProtocol {
-  /** Asks for an entry in the log. */
+  /** Makes the message that asks a server to append a command to its log. */
   readonly message: (id: number, command: string) => unknown;
-  /** Undefined if a message answers nothing. */
+  /** Reads a server's reply. Undefined if the message answers no request. */
   readonly answer: (message: unknown) => DoorAnswer | undefined;
   /** The entry that a process applies, if that's what its note says. */
   readonly applied: (about: unknown) => Applied | undefined;
@@ -54,12 +60,15 @@ export interface DoorAnswer {
   readonly value?: string;
 }
 
-/** A `door` as release 35043ce has it: each request of curl becomes a message, and the server's reply is the response. */
+/**
+ * A door without a gateway: each request of curl becomes a message, and the server's reply is the response. Exercises
+ * that were written for release 35043ce have this shape.
+ */
 export interface DirectProtocol {
   readonly message: (request: DoorRequest) => unknown;
-  /** Undefined if a message answers nothing. */
+  /** Reads a server's reply. Undefined if the message answers no request. */
   readonly answer: (message: unknown) => DoorAnswer | undefined;
-  /** This tells it from the other shape. */
+  /** Always absent, which tells this shape from a `GatewayProtocol`. */
   readonly applied?: undefined;
 }
 
@@ -81,9 +90,11 @@ export interface Applied {
 /** A process that stands for an object store. */
 export interface ObjectBridge<P extends Process<never>> {
   readonly id: ProcessId;
-  /** The request behind a message. */
+  /** Translates a message to this process into the HTTP request that it stands for. */
   readonly request: (message: unknown) => ObjectRequest;
-  /** Passes on the answer. It's never called if there was none, so nobody knows what became of the request. */
+  /**
+   * Passes the store's response on to the sender. It isn't called if none came, so the request's outcome stays unknown.
+   */
   readonly answer: (
     bridge: P,
     answer: ObjectAnswer,

@@ -5,8 +5,9 @@ import { SlipError } from '../slips/slips.ts';
 import { YOUR_RUNS } from './game.ts';
 
 /**
- * Makes the guarantee `your-runs` of the runs that an attendee has pasted into a test file, with an empty line between
- * them. It has no points. Without a run, there's no such guarantee.
+ * Declares the guarantee `your-runs`, which has no points. It plays the schedules that an attendee has drawn in the
+ * game (`npm run catch`) and pasted into a test file, with an empty line between them. `drawing` is the exercise's
+ * function that plays one. If nothing is pasted, there's no such guarantee.
  */
 export function yourRuns(drawing: (text: string) => void, pasted: string): void {
   const runs = pasted.split(/\n\s*?\n/).filter((text) => text.trim() !== '');

@@ -1,3 +1,5 @@
+// Ends a scripted check with a failure that blames one process. Each function marks the relevant event in the
+// counterexample, and adds a hint if a misspelt message type or a misdirected reply may be the cause.
 import { stuck, violated } from '../guarantee/verdict.ts';
 import type { ExampleMessage } from '../simulator/message-fields.ts';
 import type { ProcessId } from '../simulator/process.ts';
@@ -46,7 +48,10 @@ function lastOf({ trace }: World, id: ProcessId) {
   return trace.events.findLast(({ process }) => process === id);
 }
 
-/** An attempt may have messages of its own. But the last one from or to a process may be misspelled. */
+/**
+ * A hint if the last message from or to a process has a type that the tests don't know. An attempt may have types of
+ * its own, but this one may be misspelt.
+ */
 function unknownType({ trace, messages }: World, id: ProcessId): string {
   const last = trace.all('send').findLast(({ process, to }) => process === id || to === id);
   const type = (last?.message as ExampleMessage | null | undefined)?.type;

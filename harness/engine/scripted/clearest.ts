@@ -2,8 +2,8 @@ import { isObjection } from '../guarantee/verdict.ts';
 import { beginInput } from '../simulator/runaway.ts';
 
 /**
- * Runs a check. If it fails, and a `clearer` one fails too, that one's counterexample is told: for example the same
- * schedule with plain values. So only the first check decides the verdict.
+ * Runs `check`, which alone decides the verdict. If it fails, `clearer` runs too, for example the same schedule with
+ * plain values. If that also fails, its counterexample is shown instead, because it's easier to read.
  *
  * @throws Broken
  */

@@ -1,6 +1,6 @@
+// The clients in our exercises write a note into the trace when a read or a write begins, and another when it ends.
+// This file parses those notes into operations, for the checks and for `npm run live`.
 import type { Action, Happened } from './invariants.ts';
-
-// What clients note when a read or write begins and ends. Checks read it, and so does `npm run live`.
 
 /** A client's operation, and its outcome. */
 export interface ClientOperation extends Action {
@@ -8,9 +8,9 @@ export interface ClientOperation extends Action {
   readonly key?: string;
   /** The value that a write stores. */
   readonly value?: unknown;
-  /** Its number. The messages that belong to it carry it, too. */
+  /** The operation's number, which its messages carry, too. */
   readonly request?: number;
-  /** Its end. Undefined while it's still running. */
+  /** How the operation ended. Undefined while it's still running. */
   readonly end?: Ending | undefined;
 }
 
@@ -53,7 +53,7 @@ function aboutOf({ kind, about }: Happened): About {
   return kind === 'note' && typeof about === 'object' && about !== null ? about : {};
 }
 
-/** The time and place of an event, if it has them. Without them, there are fewer states to check. */
+/** An event's process, with its time and index if it has them. The model checker's events don't, which saves states. */
 function placeOf({ process: by, at, index }: Happened): Action {
   return at === undefined ? { by } : { by, at, index };
 }

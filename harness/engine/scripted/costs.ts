@@ -1,3 +1,5 @@
+// Reads from a trace what the processes use up: messages, bytes, disk writes, flushes and timeouts. Checks use that to
+// measure a design's efficiency without knowing its protocol.
 import { CODES, type ProcessId, type Trace } from '../simulator/trace.ts';
 
 /** Hears what processes use up, and nothing about the contents of their messages and disks but a message's `type`. */

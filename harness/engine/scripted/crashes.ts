@@ -1,3 +1,5 @@
+// Crashes for scripted tests. Most of them come in the middle of a handler, after one of its effects: a send, a write,
+// an append or a flush. That finds code which, for example, replies before it has flushed what it promises.
 import type { DiskLoss } from '../simulator/disk.ts';
 import type { Process, ProcessId } from '../simulator/process.ts';
 import type { Simulation } from '../simulator/simulation.ts';
@@ -5,8 +7,9 @@ import type { Trace } from '../simulator/trace.ts';
 import type { Variant } from './variants.ts';
 
 /**
- * Crash-point testing: plays a script once without a crash, and then again for each of that run's crash points. Each time
- * once with the unflushed data lost, and once with it kept, or with other `losses`. The process restarts 1 ms later.
+ * Crash-point testing: plays a script once without a crash, and then again for each of that run's crash points. Each
+ * time once with the unflushed data lost, and once with it kept, or with other `losses`. The process restarts 1 ms
+ * later.
  *
  * To catch two flushes that should be one, write a script that replaces a saved record.
  *
@@ -86,20 +89,24 @@ export function restarts<P extends Process<never>>(
   }
 }
 
-/** A process crashes after the first thing that it sends, writes or flushes in a step. It loses what it hasn't flushed. */
+/**
+ * A process crashes after the first thing that it sends, writes or flushes in a step. It loses what it hasn't flushed.
+ */
 export function crashesAtOnce<P extends Process<never>>(world: Simulation<P>, id: ProcessId): void {
   world.loseAtCrash(id, crashesOf(world.trace, id) + 1, 'unflushed');
   world.crashAfterEffect(id, effectsOf(world.trace, id) + 1);
 }
 
+/** How often a process has crashed so far. */
 export function crashesOf(trace: Trace, id: ProcessId): number {
   return trace.all('crash').filter(({ process }) => process === id).length;
 }
 
+/** How many effects a process has had so far. */
 export function effectsOf({ events }: Trace, id: ProcessId): number {
   return events.filter(({ process, kind }) => process === id && EFFECTS.has(kind)).length;
 }
 
 export const EFFECTS: ReadonlySet<string> = new Set(['send', 'write', 'append', 'flush']);
-/** More than any script has. */
+/** More crashes of one process than any script has. */
 const MAX_CRASHES = 9;

@@ -1,3 +1,5 @@
+// Delivers messages in scripted tests. There, the network holds every message back until the script lets it through, so
+// the script decides who hears what, and in which order. A `pattern` limits a function to the messages that fit it.
 import { fits, type MessagePattern } from '../simulator/message-pattern.ts';
 import type { Process, ProcessId } from '../simulator/process.ts';
 import type { Simulation } from '../simulator/simulation.ts';
@@ -26,8 +28,8 @@ export function flow<P extends Process<never>>(
 }
 
 /**
- * Delivers the last such message on a link, and keeps it, because it may arrive again. Returns the messages that
- * the process sends at once, or undefined if there's no such message.
+ * Delivers a copy of the last fitting message on a link, which stays held so that it can arrive again. Returns the
+ * messages that the receiver sends at once, or undefined if no message fits.
  */
 export function arrives<P extends Process<never>>(
   world: Simulation<P>,

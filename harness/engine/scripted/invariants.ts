@@ -1,3 +1,6 @@
+// Checks invariants as a fold over a run's events. A `Specification` turns events into actions, such as votes, and
+// keeps a summary of the earlier ones, called the past. Each invariant judges one action against that past, so the same
+// code works for a simulated trace and in the model checker. `tell` reports a violation, also for protocol/.
 import { declareRules } from '../slips/rule-names.ts';
 import { breaksRule, violates } from '../guarantee/verdict.ts';
 import type { ProcessId } from '../simulator/process.ts';
@@ -48,22 +51,23 @@ export type Invariant<D extends Action, Past> = (
 export interface Specification<D extends Action, Past, Name extends string> {
   /** The past at the start of a run. */
   readonly nothing: Past;
-  /** The actions that an event shows. Copy `at` and `index` if the event has them. */
+  /** The actions that an event shows. Give them the event's `at` and `index`, if it has those. */
   readonly actionsIn: (event: Happened) => readonly D[];
   /** Whether an action was judged already. A message may be sent twice. */
   readonly isRepeat?: (action: D, past: Past) => boolean;
   /** Adds an action to the past. Keep only what the invariants need, in an order that doesn't depend on time. */
   readonly remember: (past: Past, action: D) => Past;
-  /** In the order in which they judge. */
+  /** The invariants by name, in the order in which they judge. */
   readonly invariants: Readonly<Record<Name, Invariant<D, Past>>>;
-  /** Those of them that are only rules of the brief. Code that breaks one isn't called unsafe. */
+  /** The names of those invariants that are only rules of the brief. Code that breaks one isn't called unsafe. */
   readonly rules?: readonly NoInfer<Name>[];
   /** Describes the disk that a process found when it restarted, for example `{ term: 4 }`. */
   readonly showDisk?: (disk: DiskShown) => string;
 }
 
 /**
- * Invariants over actions, which the quorum monitor in `exercises/shared/` is made of. An exercise gives its own to a `Protocol`.
+ * Invariants over actions, which the quorum monitor in `exercises/shared/` is made of. An exercise gives its own to a
+ * `Protocol`.
  *
  * ```ts
  * type Vote = Action & { readonly to: string };
@@ -86,7 +90,7 @@ export class Invariants<D extends Action, Past, Name extends string> {
   /** The past at the start of a run. */
   readonly nothing: Past;
   readonly #all: readonly Name[];
-  /** The model checker shows the same few events again and again, each time after another past. */
+  /** Caches each event's actions, because the model checker shows the same few events after many different pasts. */
   readonly #actions = new WeakMap<Happened, readonly D[]>();
 
   constructor(specification: Specification<D, Past, Name>) {
@@ -155,7 +159,12 @@ export class Invariants<D extends Action, Past, Name extends string> {
   }
 }
 
-/** Ends a check with a violation of the invariant with this name, or of a rule of the brief. @throws Broken always */
+/**
+ * Ends a check with a violation of the invariant with this name, or of a rule of the brief. If the process has
+ * restarted between its conflicting actions, the message also says what it found on its disk, or failed to read there.
+ *
+ * @throws Broken always
+ */
 export function tell(
   broken: string | { readonly rule: string },
   [sentence, ...actions]: NonNullable<ViolationBy<Action>>,
@@ -189,7 +198,10 @@ export function tell(
   end(`${sentence} ${action.by} restarted in between${found}.`);
 }
 
-/** The keys that a process wrote after its first start. What it began with may since have moved to other keys. */
+/**
+ * The keys that a process wrote before a restart, except at its first start: that data may since have moved to other
+ * keys.
+ */
 function savedKeys(trace: Trace, { process, index }: TraceEvent): readonly string[] {
   return [...trace.all('write'), ...trace.all('append')]
     .filter((each) => each.process === process && each.index < index)

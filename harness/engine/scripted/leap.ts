@@ -2,10 +2,10 @@ import type { Process, ProcessId } from '../simulator/process.ts';
 import type { Simulation } from '../simulator/simulation.ts';
 
 /**
- * A long absence, without its millions of heartbeats: all clocks leap ahead, and each timer that's due by then runs
- * out once. Code that counts its retries needs as many leaps.
+ * Skips a long stretch of time without simulating its millions of heartbeats: all clocks leap ahead by `ms`, and each
+ * timer that's due by then runs out once. So code that counts its retries needs one leap for each retry.
  *
- * @param fires leaves out timers that only a schedule may fire, such as an election's
+ * @param fires returns false for timers that only a schedule may fire, such as an election's
  */
 export function leap<P extends Process<never>>(
   world: Simulation<P>,

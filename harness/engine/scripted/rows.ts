@@ -1,4 +1,4 @@
-// Makes and changes rows, for generated schedules and for the variants of a table.
+// Makes and changes the rows of schedules (schedule.ts), for generated schedules and for the variants of a table.
 import type { Row, Schedule } from './schedule.ts';
 
 export const times = <T>(length: number, make: (nth: number) => T) =>
@@ -10,7 +10,9 @@ export const rowOf = (deed: string): Row => ({ deed, answers: new Map() });
 /** Doubles a restart, because some code survives only its first one. */
 export const restartingTwice = (row: Row) => (row.deed.endsWith('restarts') ? [row, row] : [row]);
 
-/** Rows in which each server's part is played by the server so many columns to its right. */
+/**
+ * Renames the servers (`s1`, `s2`, …) in rows: each one's part goes to the server that's `places` columns to its right.
+ */
 export function rotated(rows: readonly Row[], columns: Schedule['columns'], places: number): Row[] {
   const standIn = (id: string) => columns[(columns.indexOf(id) + places) % columns.length] ?? id;
   return rows.map((row) => reworded(row, (words) => words.replaceAll(/\bs\d\b/g, standIn)));

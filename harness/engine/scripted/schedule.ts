@@ -1,12 +1,14 @@
+// Parses the tables in which tests draw a schedule. It only splits the text into rows and cells: what their words mean
+// is up to the exercise's verbs (protocol/verbs.ts).
 import { noteSlip } from '../slips/slips.ts';
 import { BadSchedule } from '../guarantee/verdict.ts';
 import type { ProcessId } from '../simulator/process.ts';
 
 /** A line of a schedule: an action, and the answer of each process in a column. */
 export interface Row {
-  /** `p1 proposes x` */
+  /** The row's action, such as `p1 proposes x`. */
   readonly deed: string;
-  /** Only processes that the request reaches: `·` means that it never arrives. */
+  /** The cells, by column. A process whose cell is `·` or empty is left out, because the request never reaches it. */
   readonly answers: ReadonlyMap<ProcessId, string>;
 }
 
@@ -35,7 +37,10 @@ export function readSchedule(text: string): Schedule {
   return { columns, rows };
 }
 
-/** Reads a schedule with its remarks. `slip` hears of each remark that looks like a shifted cell of the last column. */
+/**
+ * Reads a schedule with its remarks. `slip` is called for a remark that looks like a misaligned cell of the last
+ * column.
+ */
 export function readTable(text: string, slip: typeof noteSlip) {
   const [head = [], ...lines] = text.split('\n').flatMap((line) => {
     // A single space separates words, and several separate cells.

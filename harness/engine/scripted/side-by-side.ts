@@ -25,7 +25,8 @@ export function playSideBySide(rows: readonly Row[], builders: readonly (() => R
         else each.isOver = !each.player.play(row);
       } catch (error) {
         if (!(error instanceof Broken) || builders.length === 1) throw inRow(at, row, error);
-        // If a twin has just passed this row, the attempt got it right once, but not twice.
+        // A twin is an earlier world from the same builder. If one has just passed this row, the worlds must share
+        // something. Without a twin, the table is played alone, which throws if the failure is an ordinary one.
         const twin = playing.find(({ build }) => build === each.build);
         if (twin === each) playSideBySide(rows, [each.build]);
         throw inRow(at, row, new Broken(`${SHARED} ${error.message}`, error.evidence, false));
@@ -34,7 +35,10 @@ export function playSideBySide(rows: readonly Row[], builders: readonly (() => R
   }
 }
 
-/** Gives an error its `failedRow`, counted from 0, and that row's `failedWords`. After the last row come the final checks. */
+/**
+ * Gives an error its `failedRow`, counted from 0, and that row's `failedWords`. After the last row come the final
+ * checks.
+ */
 function inRow(value: number, row: Row | undefined, error: unknown): unknown {
   Reflect.defineProperty(Object(error), 'failedRow', { value, configurable: true });
   const words = row && [row.deed, ...row.answers.values()];

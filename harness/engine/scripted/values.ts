@@ -1,3 +1,5 @@
+// A schedule writes its values as the letters x, y and z. Tests play it with several sets of real values behind those
+// letters, to catch code that mishandles falsy values, or that joins values with a separator.
 import { show } from '../simulator/show.ts';
 
 /** The values behind the letters of a schedule. */
@@ -7,8 +9,8 @@ export type Values = Readonly<Record<string, string | number | boolean | null>>;
 export const PUNCTUATION = '!"#$%&\'()*+,-./:;<=>?@[\\]^_`{|}~ 🦉';
 
 /**
- * 0, '', false and null are values like any other, and so is a text with separators in it. The order of values means
- * nothing.
+ * The sets of values for x, y and z. They include 0, '', false, null and a text full of separators, which code has to
+ * treat like any other value. How the values compare with each other means nothing.
  */
 export const VALUES: readonly Values[] = [
   { x: 'x', y: 'y', z: 'z' },

@@ -1,8 +1,8 @@
 import { VALUES, type Values } from './values.ts';
 
 /**
- * A test variant of a schedule. What people draw is benign: nobody restarts twice, no number reaches 10, and values look
- * harmless. So each schedule is played in all variants, and has to come out the same.
+ * One way to play a schedule. What people draw is benign: no process restarts twice, no number reaches 10, and values
+ * look harmless. So each schedule is played in all variants, and has to come out the same.
  */
 export interface Variant {
   /** The values behind the letters of the schedule. */
@@ -11,11 +11,14 @@ export interface Variant {
   readonly isBackwards: boolean;
   /** Whether a process that restarts crashes again at once. */
   readonly restartsTwice: boolean;
-  /** What has counted up before the schedule begins: terms, ballots, versions, entries or requests. */
+  /** How far counters have got before the schedule begins: terms, ballots, versions, entries or requests. */
   readonly before: number;
 }
 
-/** All variants, first the one as drawn. The numbers 9 and 10 are in order, but not as text. */
+/**
+ * All variants, first the one as drawn. Counters that begin at 8 or 98 soon gain a digit, which breaks comparing as
+ * text.
+ */
 export const VARIANTS: readonly Variant[] = VALUES.map((values, i) => ({
   values,
   isBackwards: i % 2 === 1,

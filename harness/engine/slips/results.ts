@@ -39,7 +39,9 @@ export function checkUnusedResult(result: unknown, subject: string): void {
 const UNREAD_RESULT_ADVICE =
   'which changes no verdict. Call violated() to object, and return nothing.';
 
-/** Advice for a result that's an assertion or a property which can't fail as it stands. Undefined for any other result. */
+/**
+ * Advice for a result that's an assertion or a property which can't fail as it stands. Undefined for any other result.
+ */
 export function describeUnfinishedAssertion(result: unknown): string | undefined {
   if (typeof result !== 'object' || result === null) return undefined;
   if ('__flags' in result && lacksMatcher(result))

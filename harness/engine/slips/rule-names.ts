@@ -42,8 +42,9 @@ export function beginRuleNames(): RuleNames {
 }
 
 /**
- * Declares the names under which a check fails with `violates` (`invariants`), or `breaksRule` and `owes` (`rules`), so that
- * guarantees can refer to them. Call it at the top of that check's file. A `Protocol` declares the names of its own functions.
+ * Declares the names under which a check fails with `violates` (`invariants`), or `breaksRule` and `owes` (`rules`), so
+ * that guarantees can refer to them. Call it at the top of that check's file. A `Protocol` declares the names of its
+ * own functions.
  */
 export function declareRules(names: {
   readonly invariants?: readonly string[];

@@ -3,25 +3,33 @@
 
 export interface Slip {
   readonly sentence: string;
-  /** Texts that stand in the line with the slip, the most telling one first. Compiled checks have no line numbers. */
+  /**
+   * Texts to search the source for, to find the slip's line, the most telling first. Compiled checks have no line
+   * numbers.
+   */
   readonly quotes: readonly string[];
   /** A text of a second line that may be the cause, which `verify` names if it finds one. */
   readonly related?: string | undefined;
   /** Where the check is declared, or else its guarantee: `exercises/01-name/name.test.ts:12`. */
   readonly line?: string | undefined;
-  /** Whether a release allowed this even with `slips: fail`. In people's own exercises, `verify` then only warns. */
+  /**
+   * Whether `verify` only warns about this in people's own exercises, because a release allowed it even with
+   * `slips: fail`.
+   */
   readonly isTolerated?: boolean | undefined;
 }
 
 /** Ends a check that has a slip. Its verdict is *error*. */
 export class SlipError extends Error {}
 
-/** Records a slip, and lets the check go on. Checks that were written for an older release keep their verdicts that way. */
+/**
+ * Records a slip, and lets the check go on. Checks that were written for an older release keep their verdicts that way.
+ */
 export function noteSlip(sentence: string, ...quotes: readonly string[]): void {
   recordSlip({ sentence, quotes });
 }
 
-/** Records a slip that has more than `noteSlip` takes. */
+/** Like `noteSlip`, for a slip with further fields. */
 export function recordSlip(slip: Slip): void {
   noted?.set(`${slip.line} ${slip.sentence}`, slip);
 }
@@ -43,4 +51,5 @@ export function withSlips<T>(check: () => T): readonly [result: T, slips: readon
   }
 }
 
+/** The slips of the check that `withSlips` is running, without duplicates. Outside of it, slips aren't kept. */
 let noted: Map<string, Slip> | undefined;

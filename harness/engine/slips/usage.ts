@@ -14,7 +14,9 @@ export class Usage {
   isSolution = true;
   /** Whether the running scripted schedule has been made wrong on purpose, to see whether its check notices. */
   isScheduleMutated = false;
-  /** Selects the rules that are checked. The first rule to fail ends a run, and can mask others unless it's turned off. */
+  /**
+   * Selects the rules that are checked. The first rule to fail ends a run, and can mask others unless it's turned off.
+   */
   isRuleEnabled: (name: string) => boolean = () => true;
   readonly #declared = new Map<string, { slip: Slip; guarantee: string; chancesLeft: number }>();
   readonly #used = new Set<string>();

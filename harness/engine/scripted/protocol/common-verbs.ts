@@ -1,3 +1,5 @@
+// The kinds of rows that every exercise's schedules may use: restarts, crashes, waiting, and old or lost messages.
+// verbs.ts explains what a verb is.
 import type { DiskLoss } from '../../simulator/disk.ts';
 import { LEAP_MS } from '../leap.ts';
 import { PUNCTUATION, type Values } from '../values.ts';
@@ -20,7 +22,7 @@ const verb = verbsFor<Run<Typed>>({
   json: /punctuation|true|false|null|-?\d[\d.e+-]*|".*"/,
 });
 
-/** The verbs that every protocol has. Its own verbs go first, so it can replace one. */
+/** A protocol's own verbs are tried before these, so it can replace one. */
 export const COMMON_VERBS = {
   // The process loses what it hasn't flushed.
   restarts: verb('{who} restarts', (run, { who }) => crashes(run, who, RESTART)),

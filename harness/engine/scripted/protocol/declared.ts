@@ -1,4 +1,6 @@
-// What a protocol declares, for the rule in slips/usage.ts. Only `verify` gets here.
+// Finds the parts of a protocol's checks that test nothing: a rule that never objects, a timer that's never set, a row
+// that's never played, or cells that are never compared. Each function declares a key that some run has to use, and
+// `npm run verify` reports those that none does (see slips/usage.ts). Nothing here runs for a learner.
 import { readInvariantResult } from '../../guarantee/invariant-result.ts';
 import { forgetBroken } from '../../simulator/running.ts';
 import type { Trace } from '../../simulator/trace.ts';
@@ -8,7 +10,7 @@ import type { ParsedRow } from './grammar.ts';
 import type { Rule, Stamp, Typed } from './history.ts';
 import { ANY } from './run.ts';
 
-/** An invariant, a rule or an obligation has to object in some run. Returns the function to judge with. */
+/** Requires that an invariant, a rule or an obligation objects in some run. Returns a wrapper of it to judge with. */
 export function declareRule<M extends Typed, S>(
   usage: Usage,
   rule: Rule<M, S>,
@@ -37,6 +39,7 @@ export function declareRule<M extends Typed, S>(
   return Object.defineProperty(counting, 'name', { value: name });
 }
 
+/** Requires that each of the `scriptedTimers` is set in some run. */
 export function declareTimers(usage: Usage, scripted: readonly string[] = []): void {
   for (const name of scripted)
     usage.declare(`timer ${name}`, {
@@ -45,7 +48,9 @@ export function declareTimers(usage: Usage, scripted: readonly string[] = []): v
     });
 }
 
-/** A row that can't happen is skipped, so a generator could test nothing and still pass. */
+/**
+ * Requires that a generator gets some row played. Impossible rows are skipped, so it could test nothing and still pass.
+ */
 export function declareSchedule(usage: Usage, generator: number): void {
   const slip = {
     sentence: 'A generator played no row in any schedule.',
@@ -55,7 +60,7 @@ export function declareSchedule(usage: Usage, generator: number): void {
   usage.declare(rowsOf(usage, generator), slip, 2);
 }
 
-/** Each verb that a generator makes has to be played for the solution. */
+/** Requires that each verb which a generator uses is played at least once with the solution. */
 export function declareRow(
   usage: Usage,
   generator: number,
@@ -71,10 +76,10 @@ export function declareRow(
 
 const rowsOf = (usage: Usage, generator: number) => `rows ${usage.guarantee} ${generator}`;
 
-/** Fewer rows of one verb may all be impossible by chance. */
+/** A verb is only reported after this many rows, because fewer may all be impossible by chance. */
 const MIN_ROWS_TO_JUDGE = 30;
 
-/** A row may end its table for some answers, but the solution has to get past it somewhere. */
+/** Requires that the solution gets past this verb in some table, although the verb may end a table for other code. */
 export function declareDrawnRow(usage: Usage, verb: string, deed: string, goesOn: boolean): void {
   if (usage.isScheduleMutated || !usage.isSolution) return;
   const sentence = `The row '${deed}' always ends a table, so the rows after it are never played.`;
@@ -82,7 +87,10 @@ export function declareDrawnRow(usage: Usage, verb: string, deed: string, goesOn
   else usage.declare(`drawn ${verb}`, { sentence, quotes: [quoted(verb)], related: 'return ' });
 }
 
-/** Another cell has to fail a run, or change it. Plays a table that has passed again, with other cells in one row. */
+/**
+ * Requires that each verb's cells matter. It plays a table that has passed again, with wrong cells in one row, and that
+ * has to fail the run or change its trace.
+ */
 export function declareCells(
   usage: Usage,
   rows: readonly Row[],

@@ -1,3 +1,8 @@
+// What an exercise passes to `new Protocol(…)` (protocol.ts): its processes, what must hold for them, and the language
+// of its schedules. A schedule is a list of rows such as `p1 prepares`, either drawn by hand as a table (see verbs.ts)
+// or generated at random. Playing it makes a `Run`, whose events become facts, such as "a1 sent a promise"
+// (history.ts). The invariants, rules and obligations judge each fact. For a complete example, see
+// exercises/05-single-value-paxos/checks/protocol.ts.
 import type { SimulationOptions } from '../../simulator/event-loop.ts';
 import type { Process, ProcessId } from '../../simulator/process.ts';
 import type { TraceKind } from '../../simulator/trace.ts';
@@ -9,7 +14,10 @@ import type { Verb } from './verbs.ts';
 
 export type ClusterOptions = SimulationOptions<Process<never>>;
 
-/** All that an exercise says about its protocol. `M` are its messages, `S` its state, and `C` the context of a run. */
+/**
+ * All that an exercise says about its protocol. `M` is the union of its messages, `Name` that of its invariants' names,
+ * `S` the type of its `state`, and `C` the type of its `context`.
+ */
 export interface ProtocolDefinition<
   M extends Typed,
   Name extends string,
@@ -19,56 +27,87 @@ export interface ProtocolDefinition<
   // ── Who runs ───────────────────────────────────────────────────────────────────────────────────
 
   /**
-   * The processes of a run. A table's size is the number of its columns, and a generated schedule has no columns. Rows
-   * such as `logs` can say how a run begins.
+   * Returns the processes for one run. For a table, `size` is the number of its `columns`. A generated schedule has no
+   * columns, and takes its size from `sizes`. The `rows` are passed because some describe how the run begins, such as a
+   * row that gives the servers their initial logs.
    */
   readonly cluster: (
     size: number,
     rows: readonly Row[],
     columns: readonly string[],
   ) => ClusterOptions;
-  /** The sizes of the cluster in generated schedules. */
+  /** The cluster sizes with which generated schedules are played. */
   readonly sizes: readonly number[];
-  /** One message of each type, with the fields that it must have. */
+  /** One example message of each type, with the fields that such a message must have. */
   readonly messages: readonly M[];
-  /** Comes before the first row, for example to release the links of clients. */
+  /**
+   * Runs before the first row. All messages are held back at first, so this may release the links of clients, for
+   * example.
+   */
   readonly setUp?: (run: Run<M, S, C>) => void;
-  /** The timers that only run out when a verb lets them. Default: all that are longer than `GRACE_MS`. */
+  /**
+   * The names of the timers that only run out when a row lets them, such as an election timeout. Other timers run out
+   * as time passes. Default: all timers that are longer than `GRACE_MS` (run.ts) are scripted.
+   */
   readonly scriptedTimers?: readonly string[];
 
   // ── What must hold ─────────────────────────────────────────────────────────────────────────────
 
-  /** The kinds of trace entries that become facts. Fewer are faster. Default: all. */
+  /** The kinds of trace entries that become facts, such as `send`. Fewer kinds make runs faster. Default: all. */
   readonly observes?: readonly TraceKind[];
-  /** Variables that follow from the facts, such as the log on each disk. */
+  /**
+   * A summary of the facts so far for the invariants to read, such as the log on each disk. `initial` makes it from the
+   * names of the cluster's processes, and `next` returns it after one more fact.
+   */
   readonly state?: {
     readonly initial: (members: readonly ProcessId[]) => S;
     readonly next: (state: S, fact: Fact<M>) => S;
   };
-  /** Safety: may this fact happen, after this history? */
+  /**
+   * The safety properties, by name. Each gets a fact and the history before it, and returns a sentence if that's
+   * unsafe.
+   */
   readonly invariants: Readonly<Record<Name, Rule<M, S>>>;
-  /** Words the disk that a process found at a restart, or returns undefined to leave it out. Default: all its keys. */
+  /**
+   * Describes, for a failure's message, the disk that a process found at a restart. It returns undefined to leave the
+   * disk out. Default: all keys are shown.
+   */
   readonly showDisk?: ShowDisk;
   /**
-   * What the brief forbids, although it's not unsafe by itself. Code that breaks such a rule isn't called unsafe. A rule
-   * only judges schedules, unless `invariants` lists it, too.
+   * What the brief forbids, although it's not unsafe by itself. Code that breaks such a rule fails, but isn't called
+   * unsafe. A rule only judges schedules. List it in `invariants`, too, to have it judge model checking and other runs.
    */
   readonly rules?: readonly Rule<M, S>[];
-  /** Progress: what does its process still owe, because of this fact? */
+  /**
+   * The progress properties. Each gets a fact, and returns a sentence for as long as the fact's process still owes
+   * something because of it, such as a reply. The check fails if that lasts for `GRACE_MS`, unless the process crashes.
+   */
   readonly obligations: readonly Rule<M, S>[];
-  /** Lets a monitor of `exercises/shared/` judge, too, whenever the run settles. Keep the monitor in the context. */
+  /**
+   * Called whenever the run settles, which it does between rows. It lets a monitor of `exercises/shared/` judge the
+   * run, too. Keep that monitor in the `context`.
+   */
   readonly onSettle?: (run: Run<M, S, C>) => void;
 
   // ── What rows mean ─────────────────────────────────────────────────────────────────────────────
 
-  /** A list from `verbsFor`. */
+  /** The kinds of rows that schedules may have, besides those of common-verbs.ts. Declare them with `verbsFor`. */
   readonly verbs: readonly Verb<Run<M, S, C>>[];
-  /** Makes `run.context`, which keeps from row to row what no fact shows. */
+  /** Makes `run.context`, in which verbs can keep data from row to row that the facts don't show. */
   readonly context?: (run: Run<M, S>, rows: readonly Row[]) => C;
-  /** Names for generated rows, which can't know who will be `leader`. */
+  /**
+   * Names such as `leader` that a row may use in place of a process. Each function finds the process that has the role
+   * when the row is played, which a generator can't know in advance.
+   */
   readonly roles?: Readonly<Record<string, (run: Run<M, S, C>) => ProcessId>>;
-  /** The schedules that `schedule` makes of a table, such as one with the roles swapped. */
+  /**
+   * The versions of a table that `Protocol.schedule` plays, such as one with the roles swapped. Default: only the
+   * table.
+   */
   readonly variants?: (table: Schedule) => readonly (readonly Row[])[];
-  /** Whether the attempt has taken another way that's allowed. Then an impossible row just ends a table. */
+  /**
+   * Asked when a table's row can't happen. It returns true if the attempt has departed from the table in a way that the
+   * brief allows. The table then ends there, instead of failing.
+   */
   readonly isExcused?: (run: Run<M, S, C>) => boolean;
 }

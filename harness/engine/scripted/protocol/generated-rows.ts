@@ -1,3 +1,5 @@
+// Building blocks for random schedules. An exercise's generator returns a list of these rows, in the same words as its
+// drawn tables (see verbs.ts), and `Protocol` plays them, skipping any that can't happen.
 import { type Draw, Lists } from '../../faults/lists.ts';
 import type { ProcessId } from '../../simulator/process.ts';
 import { LEAP_MS } from '../leap.ts';
@@ -8,9 +10,12 @@ import { ANY } from './run.ts';
 /** A generated row. It's plain data, because a replay stores it. */
 export interface AnyRow {
   readonly text: string;
-  /** The columns that have a cell. Those that a smaller cluster lacks are left out. */
+  /**
+   * The processes that the row reaches, which in a table would have a cell. Those that a smaller cluster lacks are left
+   * out.
+   */
   readonly reaches: readonly ProcessId[];
-  /** What all those cells say. */
+  /** The text of all those cells. */
   readonly cell: string;
 }
 
@@ -42,6 +47,7 @@ export const anyRow = {
   oddValues: (draw: Draw) => ['x', 'y', 'z'].map((letter) => row(`${letter} is ${draw.pick(ODD)}`)),
 };
 
+/** Values that careless code mishandles, because they're falsy, look like another type, or contain separators. */
 const ODD = [
   '0',
   '""',

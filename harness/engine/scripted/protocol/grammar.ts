@@ -1,3 +1,5 @@
+// Finds the verb (verbs.ts) that matches a row of a schedule, and checks the row's cells against that verb. Words that
+// fit nothing are a mistake in the test, so they end the check with a list of what's allowed.
 import { refuseSlip } from '../../slips/slips.ts';
 import { COMMON_VERBS } from './common-verbs.ts';
 import type { Pattern } from './pattern.ts';
@@ -70,7 +72,7 @@ export function grammarOf<R>(own: readonly Verb<R>[]): Grammar<R> {
   };
 }
 
-/** Offers the verbs that share a word with the row, or else all. */
+/** Reports a row that no verb fits. The message lists the verbs that share a word with it, or else all. */
 function refuseRow<R>(row: string, verbs: readonly Verb<R>[]): never {
   const all = verbs.map(({ pattern }) => pattern);
   const words = row.split(' ');

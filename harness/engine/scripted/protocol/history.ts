@@ -1,3 +1,6 @@
+// What a protocol's invariants, rules and obligations get to see. `factIn` turns an entry of the trace into a fact: a
+// flat object such as `{ type: 'vote', by: 's1', peer: 's2', term: 4 }`. A `History` keeps a run's facts for queries,
+// together with the protocol's state. In the types, `M` is the union of the messages, and `S` that state.
 import type { ProcessId } from '../../simulator/process.ts';
 import type { Trace } from '../../simulator/trace.ts';
 import { usage } from '../../slips/usage.ts';
@@ -8,15 +11,15 @@ export interface Typed {
   readonly type: string;
 }
 
-/** A fact has these in place of a message's fields of the same name. A message's own `at` becomes `ownAt`. */
+/** The fields that every fact has. They hide a message's fields of the same name, but its `at` is kept as `ownAt`. */
 export interface Stamp {
   readonly by: ProcessId;
   /** The other end of a message. */
   readonly peer: ProcessId;
-  /** The model checker leaves out this and `index`. */
+  /** The virtual time in ms. The model checker leaves out both this and `index`, the fact's place in the trace. */
   readonly at: number;
   readonly index: number;
-  /** The `index` of what its process was handling. For a message that arrives, that of its sending. */
+  /** The `index` of the event that the process was handling. For a message that arrives, it's the index of the send. */
   readonly cause: number;
   readonly ownAt?: unknown;
 }
@@ -56,7 +59,10 @@ export type Rule<M extends Typed, S = unknown> = (
   history: History<M, S>,
   /** The state with this fact, like the primed variables of TLA+. */
   next: S,
-  /** Invariants and rules get the trace, only to word a sentence. The model checker has none until it replays a counterexample. */
+  /**
+   * Invariants and rules get the trace, only to word a sentence. The model checker has none until it replays a
+   * counterexample.
+   */
   trace?: Trace,
 ) => readonly [sentence: string, ...shownBy: Pick<Stamp, 'by' | 'index'>[]] | undefined;
 
@@ -67,6 +73,9 @@ export type FactJudge<M extends Typed, S> = (
   trace?: Trace,
 ) => S;
 
+/**
+ * The data that a history shares with the views that `since` makes. `before` has the state before each fact, by index.
+ */
 interface Store<S> {
   readonly byType: Map<string, Stamp[]>;
   readonly before: S[];
@@ -78,6 +87,7 @@ export class History<M extends Typed, S = unknown> {
   /** The cluster, without its clients. */
   readonly members: readonly ProcessId[];
   readonly #store: Store<S>;
+  /** This history only shows the facts with a higher index. */
   readonly #after: number;
 
   constructor(members: readonly ProcessId[], state?: S, store?: Store<S>, after = -1) {
@@ -95,7 +105,7 @@ export class History<M extends Typed, S = unknown> {
     return this.#store.before[index] ?? this.state;
   }
 
-  /** What a process was handling when it did this, if that's of this type. */
+  /** The fact that caused this one, such as the message that its process was handling, if it has the given type. */
   causeOf<T extends TypeOf<M>>({ cause }: Stamp, type: T): Fact<M, T> | undefined {
     const found = this.#of(type).findLast(({ index }) => index <= cause);
     return found?.index === cause ? found : undefined;
@@ -109,6 +119,7 @@ export class History<M extends Typed, S = unknown> {
     else this.#store.byType.set(fact.type, [fact]);
   }
 
+  /** The facts of a type whose fields equal those in `where`, oldest first. */
   all<T extends TypeOf<M>>(type: T, where: Partial<Fact<M, T>> = {}): Fact<M, T>[] {
     const facts = this.#of(type);
     const found: Fact<M, T>[] = [];
@@ -124,7 +135,7 @@ export class History<M extends Typed, S = unknown> {
     return undefined;
   }
 
-  /** Only what came after a fact, including what's still to come. */
+  /** A view of the facts that came after this one. It's live, so it also shows those that are added later. */
   since(fact: Pick<Stamp, 'index'> | undefined): History<M, S> {
     return new History(
       this.members,
@@ -152,6 +163,7 @@ function fits(fact: Stamp, where: object): boolean {
   return true;
 }
 
+/** The kinds of trace entries that become facts of the same name. */
 const PLAIN = new Set([
   'note',
   'timer-set',
@@ -163,7 +175,7 @@ const PLAIN = new Set([
   'crash',
 ]);
 
-/** The fact that an entry of a trace shows, if any. */
+/** Turns an entry of a trace into a fact. Undefined if there's no such kind of fact, or `observes` leaves it out. */
 export function factIn<M extends Typed>(
   event: Happened,
   messages: readonly M[],
@@ -197,7 +209,7 @@ function countType(
   );
 }
 
-/** Each name is built once, because a new string is slow to compare. */
+/** Caches the type names such as `got vote`, because a newly built string is slow to compare. */
 const GOT: Record<string, string> = Object.create(null);
 
 function stamped<M extends Typed>(

@@ -1,3 +1,6 @@
+// Plays single rows of a schedule for `Protocol` (protocol.ts): it finds a row's verb with grammar.ts, and calls that
+// verb's `play`. A row that can't happen is treated in two ways. In a table that an author has drawn, it fails the
+// check. In a generated schedule, it's skipped.
 import { checkUnusedResult } from '../../slips/results.ts';
 import { noteSlip, refuseSlip } from '../../slips/slips.ts';
 import { usage } from '../../slips/usage.ts';
@@ -72,7 +75,10 @@ export class Interpreter<M extends Typed, S, C> {
     }
   }
 
-  /** Plays a generated row. Returns false if it can't happen, or with `skipsStuck`, if the attempt makes no progress in it. */
+  /**
+   * Plays a generated row. Returns false if it can't happen, or with `skipsStuck`, if the attempt makes no progress in
+   * it.
+   */
   playGenerated(run: Run<M, S, C>, { text, reaches, cell }: AnyRow, skipsStuck = false): boolean {
     const parsed = this.#grammar.parse(text);
     const answers = new Map<ProcessId, string>();
@@ -109,7 +115,9 @@ export class Interpreter<M extends Typed, S, C> {
     return parsed;
   }
 
-  /** What a verb gets. Each role is replaced by the process that has it now. */
+  /**
+   * Makes the argument for a verb's `play`. Each role, such as `leader`, is replaced by the process that has it now.
+   */
   #rowFor(run: Run<M, S, C>, parsed: ParsedRow<never>, answers: Row['answers']): PlayedRow {
     const row: Record<string, unknown> = { answers, ...parsed.arguments };
     for (const name of parsed.actors) {
@@ -124,7 +132,7 @@ export class Interpreter<M extends Typed, S, C> {
     return roles && Object.hasOwn(roles, name as string) ? roles[name as string] : undefined;
   }
 
-  /** A process in a row's words that this cluster lacks. */
+  /** Returns a process that the row names and this cluster lacks, if there is one. */
   protected absentFrom({ ids }: Pick<Run<M>, 'ids'>, parsed: ParsedRow<never>, row: string) {
     let absent: ProcessId | undefined;
     for (const name of parsed.actors) {
@@ -135,7 +143,7 @@ export class Interpreter<M extends Typed, S, C> {
     return absent;
   }
 
-  /** A process that one cluster lacks has to be in a cluster of another size. */
+  /** Reports a name as misspelt unless a cluster of another size has such a process. */
   #checkAbsent(id: ProcessId, row: string, ids: readonly ProcessId[]): void {
     const { sizes, roles = {} } = this.#definition;
     this.#idsOfAllSizes ??= sizes.flatMap((size) => {

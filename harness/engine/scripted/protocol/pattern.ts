@@ -1,3 +1,6 @@
+// The small pattern language in which verbs (verbs.ts) declare their rows and cells. `Pattern` compiles a pattern to a
+// regular expression, and `ArgumentsOf` parses the same text in the type system, so that a verb's arguments are typed.
+
 /** The kinds of words that patterns can name. Each is a list of the allowed texts, or a regular expression. */
 export type Vocabulary = Readonly<Record<string, RegExp | readonly string[]>>;
 

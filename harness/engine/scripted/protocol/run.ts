@@ -1,3 +1,5 @@
+// The simulation that a protocol's verbs act on (see verbs.ts). It turns each new event into a fact, and has the
+// invariants and rules judge it. Between rows, `settle` also checks the obligations: what a process has to do soon.
 import { owes } from '../../guarantee/verdict.ts';
 import type { SimulationOptions } from '../../simulator/event-loop.ts';
 import type { Machine } from '../../simulator/machine.ts';
@@ -23,9 +25,10 @@ import { violationOfRule } from './violation-of-rule.ts';
 
 /** A cell that any answer satisfies. */
 export const ANY = 'any answer';
-/** The time for an answer, which may wait for a disk. Timers as short as this always run. */
+/** How long a process may take to answer, since it may wait for its disk. By default, timers this short always run. */
 export const GRACE_MS = 50;
 
+/** What a run needs from its protocol's definition. `Protocol.start` puts it together. */
 interface Rules<M extends Typed, S, C> {
   readonly history: History<M, S>;
   readonly scriptedTimers: readonly string[] | undefined;
@@ -38,7 +41,9 @@ interface Rules<M extends Typed, S, C> {
   readonly obligations: readonly Rule<M, S>[];
 }
 
-/** A simulation in which no message arrives and no timer runs out unless the schedule says so. It's judged as it goes. */
+/**
+ * A simulation in which no message arrives and no timer runs out unless the schedule says so. It's judged as it goes.
+ */
 export class Run<M extends Typed, S = unknown, C = unknown> extends Simulation {
   /** What the definition's `context` has made for this run. */
   readonly context: C;
@@ -50,11 +55,15 @@ export class Run<M extends Typed, S = unknown, C = unknown> extends Simulation {
   readonly #rules: Rules<M, S, C>;
   /** The facts whose obligations haven't been checked yet. */
   readonly #unsettled: Fact<M>[] = [];
-  /** Timers that are due, by the entry that set them. */
+  /**
+   * The scripted timers that are due but haven't been allowed to run out: their processes, by the entry that set them.
+   */
   readonly #overdue = new Map<number, ProcessId>();
   /** By link: the last message that `newest` has returned. */
   readonly #taken = new Map<number, number>();
+  /** The processes whose scripted timers may run out at the moment. */
   #awake: readonly ProcessId[] = [];
+  /** The number of trace entries that have been judged. */
   #judged = 0;
 
   constructor(options: SimulationOptions<Process<never>>, rules: Rules<M, S, C>) {
@@ -100,7 +109,7 @@ export class Run<M extends Typed, S = unknown, C = unknown> extends Simulation {
     return news;
   }
 
-  /** What one process sent to another in its last step, unless it has arrived, or this has returned it before. */
+  /** The messages that are still held from the last step in which `from` sent to `to`. Each is only returned once. */
   newest(from: ProcessId, to: ProcessId): Pick<Stamp, 'index'>[] {
     const link = this.network.link(this.machine(from).index, this.machine(to).index);
     const taken = this.#taken.get(link) ?? -1;
@@ -131,14 +140,21 @@ export class Run<M extends Typed, S = unknown, C = unknown> extends Simulation {
     return found || find();
   }
 
-  /** Lets time pass on a calm network, until `find` finds something: all messages arrive, also those held so far, and all timers run. */
+  /**
+   * Lets time pass on a calm network, until `find` finds something: all messages arrive, also those held so far, and
+   * all timers run.
+   */
   calmUntil<T>(find: () => T, withinMs: number): T {
     const found = this.release().until(find, withinMs, ...this.ids);
     this.hold();
     return found;
   }
 
-  /** @throws Broken if a process owes something, unless it has crashed since */
+  /**
+   * Judges the new facts, and gives each process up to `GRACE_MS` to meet the obligations that follow from them.
+   *
+   * @throws Broken if a process still owes something then, unless it has crashed since
+   */
   settle(): this {
     this.#catchUp();
     this.#rules.onSettle?.();
@@ -164,6 +180,9 @@ export class Run<M extends Typed, S = unknown, C = unknown> extends Simulation {
     return this;
   }
 
+  /**
+   * Whether a table's cell agrees with what happened. `any answer`, and a cell that ends in `?`, agree with anything.
+   */
   fits(drawn: string, observed: string): boolean {
     return drawn === ANY || drawn.endsWith('?') || inValues(drawn, this.values) === observed;
   }
@@ -196,7 +215,10 @@ export class Run<M extends Typed, S = unknown, C = unknown> extends Simulation {
     this.runFor(0).#judgeNews();
   }
 
-  /** A rule's objection waits for the end of the step, which may go on to break an invariant. */
+  /**
+   * Judges the new entries of the trace. A broken rule is only reported after all of them, because the same step may go
+   * on to break an invariant, which is the more serious failure.
+   */
   #judgeNews(): void {
     if (usage && this.#rules.scriptedTimers?.length)
       for (const event of this.trace.events.slice(this.#judged))

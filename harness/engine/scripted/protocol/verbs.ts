@@ -3,9 +3,9 @@
 //                   a1          a2
 //   p1 prepares     promises    rejects
 //
-// A verb is one kind of row. It has a pattern for the row's words (`{who} prepares`), patterns for its cells (`promises`,
-// `rejects`), and a `play` function that makes the row happen in a run. grammar.ts finds the verb that matches a row, and
-// interpreter.ts calls its `play`.
+// A verb is one kind of row. It has a pattern for the row's words (`{who} prepares`), patterns for its cells
+// (`promises`, `rejects`), and a `play` function that makes the row happen in a run. grammar.ts finds the verb that
+// matches a row, and interpreter.ts calls its `play`.
 //
 // In the types below, `R` is the run that verbs act on, and `P` the text of a pattern. The types of `play`'s arguments
 // are inferred from that text.
@@ -13,7 +13,9 @@ import type { ProcessId } from '../../simulator/process.ts';
 import type { Row } from '../schedule.ts';
 import { type ArgumentsOf, Pattern, type Vocabulary } from './pattern.ts';
 
-/** What every `play` function gets from its row. The placeholders of its pattern, such as `{timer}`, add more fields. */
+/**
+ * What every `play` function gets from its row. The placeholders of its pattern, such as `{timer}`, add more fields.
+ */
 export interface PlayedRow {
   /** The process that acts. Empty if the pattern has no `{who}`. */
   readonly who: ProcessId;
@@ -22,8 +24,9 @@ export interface PlayedRow {
 }
 
 /**
- * The patterns that a verb allows in its cells: as text where it's declared, and compiled in a `Verb`. For a column, `in`
- * counts first, then `own`, then `cells`. Any cell may be empty, and a verb that has cells also allows `any answer`.
+ * The patterns that a verb allows in its cells: as text where it's declared, and compiled in a `Verb`. For a column,
+ * `in` counts first, then `own`, then `cells`. Any cell may be empty, and a verb that has cells also allows
+ * `any answer`.
  */
 export interface AllowedCells<CellPattern = string> {
   /** For every column that has no patterns in `own` or `in`. */
@@ -35,8 +38,9 @@ export interface AllowedCells<CellPattern = string> {
 }
 
 /**
- * Makes a row happen in a run, and usually returns nothing. It returns false to end a table early without a failure: the
- * attendee's code has made another choice than the table, the brief allows that choice, and so the later rows don't apply.
+ * Makes a row happen in a run, and usually returns nothing. It returns false to end a table early without a failure:
+ * the attendee's code has made another choice than the table, the brief allows that choice, and so the later rows don't
+ * apply.
  */
 export type PlayRow<R, P extends string = ''> = (
   run: R,
@@ -85,15 +89,18 @@ export function verbsFor<R>(vocabulary: Vocabulary = {}): DeclareVerb<R> {
 }
 
 /**
- * Aborts a `play` function whose row can't happen now, such as the delivery of a message that was never sent. `why` says
- * what the attendee's code did instead. A generated schedule skips the row. A drawn table fails with `BadSchedule`,
- * unless the protocol's `isExcused` says otherwise.
+ * Aborts a `play` function whose row can't happen now, such as the delivery of a message that was never sent. `why`
+ * says what the attendee's code did instead. A generated schedule skips the row. A drawn table fails with
+ * `BadSchedule`, unless the protocol's `isExcused` says otherwise.
  */
 export function impossible(why: string): never {
   throw new Impossible(why);
 }
 
-/** What `impossible` throws. It's no `Error`, because thousands of rows are skipped, and stack traces are slow to record. */
+/**
+ * What `impossible` throws. It's no `Error`, because thousands of rows are skipped, and stack traces are slow to
+ * record.
+ */
 export class Impossible {
   readonly why: string;
 

@@ -4,7 +4,11 @@ import { checkLineIn } from '../../simulator/stack.ts';
 import type { Trace } from '../../simulator/trace.ts';
 import type { Fact, History, Rule, Typed } from './history.ts';
 
-/** Asks an invariant, a rule or an obligation about a fact. A failed assertion counts like a sentence that it returns. */
+/**
+ * Calls an invariant, a rule or an obligation with a fact, and returns its objection: a sentence, and the facts that
+ * show it. Undefined if it has none. If the function fails an assertion, such as an `expect`, that becomes the
+ * sentence.
+ */
 export function violationOfRule<M extends Typed, S>(
   rule: Rule<M, S>,
   fact: Fact<M>,

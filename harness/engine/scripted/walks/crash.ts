@@ -1,3 +1,5 @@
+// Crashes as moves of generated tests, for walks (walks.ts) and generated schedules: drawing a random one, playing it,
+// and choosing the ones that a very long run is worth repeating with.
 import type { Draw } from '../../faults/lists.ts';
 import type { DiskLoss } from '../../simulator/disk.ts';
 import type { Process, ProcessId } from '../../simulator/process.ts';
@@ -8,7 +10,7 @@ import { crashesOf, EFFECTS, effectsOf, restarts } from '../crashes.ts';
 /** A move of a walk: the process crashes, and restarts at once. */
 export interface Crash {
   readonly does: 'crashes';
-  /** After so many more sends, writes and flushes. 0 is now. */
+  /** The number of further sends, writes and flushes after which the crash comes. 0 is now. */
   readonly after: number;
   readonly loss: DiskLoss;
 }
@@ -31,6 +33,7 @@ const LOSSES: readonly DiskLoss[] = [
   'nothing',
 ];
 
+/** Plays a crash now, or plans it for a later effect of the process. */
 export function crashes<P extends Process<never>>(
   world: Simulation<P>,
   id: ProcessId,
@@ -85,5 +88,5 @@ export function crashesInRareSteps(
   return [...[...around].map((nth) => ({ nth })), ...inside].filter(({ nth }) => nth >= 0);
 }
 
-/** Each costs a long run for each of its effects. */
+/** The most kinds of rare steps to crash in. Each kind costs one long run for each of its effects. */
 const MAX_KINDS = 4;

@@ -1,7 +1,8 @@
+// A kind of walk (a random list of moves, see walks.ts) in which a move is only a name and a seed. The move draws its
+// details from that seed when it's played, so it makes sense in any state, even after shrinking has removed other
+// moves.
 import { type Draw, listOf } from '../../faults/lists.ts';
 import { drawFor, walks } from './walks.ts';
-
-// Model-based tests whose moves choose their details only when they're played, so that each makes sense in any state.
 
 export interface WalkMove<Name extends string> {
   readonly does: Name;
@@ -9,16 +10,19 @@ export interface WalkMove<Name extends string> {
   readonly seed: number;
 }
 
-/** One function for each move, in a new world. It throws if the attempt does something wrong. */
+/** The function that plays each move, in the world of one walk. It throws if the attempt does something wrong. */
 export type WalkMoves<Name extends string> = Readonly<Record<Name, (draw: Draw) => void>>;
 
 export interface Walks<Name extends string> {
+  /** The number of walks. */
   readonly count: number;
+  /** The number of random moves in each walk. */
   readonly length: number;
-  /** A move that's listed twice is twice as likely. */
+  /** The moves to draw from. One that's listed twice is twice as likely. */
   readonly mix: readonly Name[];
-  /** Comes after them, to bring out what they have done. */
+  /** A move that ends every walk, to reveal any damage that the others have done. */
   readonly last?: Name;
+  /** Sets up a fresh world, and returns its moves. */
   readonly begin: (draw: Draw) => WalkMoves<Name>;
 }
 
@@ -39,6 +43,7 @@ export function walksOfMoves<Name extends string>({
   walks(count, movesOf, (moves, nth) => walk(begin(drawFor(`world ${nth}`)), moves));
 }
 
+/** Plays the moves of one walk. */
 export function walk<Name extends string>(
   world: WalkMoves<Name>,
   moves: readonly WalkMove<Name>[],

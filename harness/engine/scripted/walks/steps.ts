@@ -1,21 +1,25 @@
+// Groups the events of a trace by the handler call that they belong to. The checks of a walk use that to judge what a
+// process did in response to each message or timeout.
 import type { ProcessId } from '../../simulator/process.ts';
 import type { Trace, TraceEvent } from '../../simulator/trace.ts';
 
-/** A message on its way out or in. */
+/** The sending or the delivery of a message. */
 export type Posted<Message> = Extract<TraceEvent, { kind: 'send' | 'deliver' }> & {
   readonly message: Message;
 };
 
 /** One call of a handler, and what came of it. */
 export interface Step<Message> {
+  /** The event that called the handler: a start, a restart, a delivery or a timeout. */
   readonly trigger: TraceEvent;
+  /** The trigger again, if it's a delivery. */
   readonly got: Posted<Message> | undefined;
   readonly sent: Posted<Message>[];
-  /** Its other effects, and the crash if it ended in one. */
+  /** The step's other events, including the crash if it ended in one. */
   readonly did: TraceEvent[];
 }
 
-/** Each call of the result returns the steps that these processes have taken since the last call. */
+/** Returns a function that gives the steps which the processes `ids` have taken since it was last called. */
 export function stepsIn<Message>(
   trace: Trace,
   ids: readonly ProcessId[],

@@ -1,3 +1,6 @@
+// A walk is a random list of moves, such as "a peer asks for a vote" or "the server restarts", which an exercise
+// generates and plays itself. This file runs many walks from a fixed seed, and shrinks the first that fails. It doesn't
+// use fast-check, so an `example` can call it after its drawn schedule.
 import { type Draw, drawWith } from '../../faults/lists.ts';
 import { isObjection } from '../../guarantee/verdict.ts';
 import { RandomStream } from '../../simulator/random.ts';
@@ -57,7 +60,10 @@ export function checkSmallest(size: number, check: (size: number) => void): void
   throw failureAt(bad) ?? first;
 }
 
-/** A failure shows the logs and calls of the last try. So whoever shrinks has to try the result once more. */
+/**
+ * Runs a check, and returns its failure, if any. A report shows the logs and calls of the latest try, so whoever
+ * shrinks has to try the final result once more.
+ */
 function failureOf(check: () => void): Error | undefined {
   beginInput();
   beginCase();
@@ -77,8 +83,8 @@ export function shuffled<T>(items: readonly T[], draw: Draw): readonly T[] {
 }
 
 /**
- * Checks a list. If that fails, it shrinks the list until no item can be left out. `given` does this for a whole
- * guarantee, but an example has to play its schedule first.
+ * Checks a list. If that fails, it shrinks the list until no item can be left out, and throws that list's failure.
+ * `given` does the same for a whole guarantee, but an `example` has to play its drawn schedule first.
  *
  * @throws Broken
  */
