@@ -1,5 +1,6 @@
 // @ts-check
 import { spawnSync } from 'node:child_process';
+import { environment } from './invocation.js';
 import { UserError } from './user-error.js';
 
 /** @typedef {{ readonly exitCode: number, readonly stdout: string, readonly stderr: string }} Answer */
@@ -20,7 +21,7 @@ export function askGit(folder, args, { input = '', env, next = 'npm run update' 
     encoding: 'utf8',
     maxBuffer: MAX_BYTES,
     input,
-    env: { ...process.env, ...env },
+    env: { ...environment(), ...env },
   });
   if (error && typeof stdout !== 'string') throw new UserError(NO_GIT, `install it, then ${next}`);
   const [, distrusted] = (status !== 0 && DISTRUSTED.exec(stderr)) || [];

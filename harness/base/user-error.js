@@ -1,4 +1,5 @@
 // @ts-check
+import { printError, setExitCode } from './invocation.js';
 
 /** Something that the person at the keyboard can fix: one sentence, and the command to run next. */
 export class UserError extends Error {
@@ -24,6 +25,6 @@ export function reportError(/** @type {unknown} */ error) {
           ? `A file can't be changed (${message}).\nNext: close what uses it, or check its permissions, then npm start\n`
           : undefined;
   if (said === undefined) throw error;
-  process.stderr.write(said);
-  process.exitCode = 1;
+  printError(said);
+  setExitCode(1);
 }

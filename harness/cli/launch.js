@@ -7,9 +7,9 @@ import { fileURLToPath } from 'node:url';
 const root = fileURLToPath(new URL('../../', import.meta.url));
 const journal = new URL('../../.kata/update/', import.meta.url);
 
-launch(process.argv.slice(2));
+launch();
 
-async function launch(/** @type {readonly string[]} */ args) {
+async function launch() {
   // Machine code is kept between commands, where Node can do that (22.8 or later).
   if (module.enableCompileCache) module.enableCompileCache();
   if (existsSync(new URL('plan.json', journal))) {
@@ -18,32 +18,5 @@ async function launch(/** @type {readonly string[]} */ args) {
     if (resume(root)) await import(`${import.meta.url}?updated`);
     return;
   }
-  const { UserError, reportError } = await import('../base/user-error.js');
-  try {
-    (await import('../base/node-version.js')).checkNode();
-    await run(args);
-  } catch (error) {
-    const isMissing = error.code === 'ERR_MODULE_NOT_FOUND';
-    reportError(isMissing ? new UserError('A package is missing.', 'npm ci') : error);
-  }
-}
-
-async function run(/** @type {readonly string[]} */ args) {
-  const [name, source] = args;
-  (await import('../updater/move-outages.js')).moveOutages(root);
-  // It has to work when nothing else does.
-  if (name === 'update' && !args.some((arg) => arg.startsWith('-')))
-    return (await import('../updater/update.js')).update(root, source);
-  const { hasPackages, install } = await import('../base/packages.js');
-  // The doctor says what's missing, and changes as little as it can.
-  if (name !== 'doctor' || !hasPackages(root)) install(root);
-  const told = (await import('../updater/carry-over.js')).carryOver(root);
-  // At the end, because a command may clear the screen, or fill it.
-  if (told) process.once('exit', () => process.stderr.write(`\n${told}`));
-  const { bundleOf, ensureCompiled } = await import('../workspace/build/compiled.js');
-  const { PROGRAMS } = await import('../workspace/build/programs.js');
-  const harness = new URL(bundleOf(name), await ensureCompiled());
-  await (await import(new URL(`${PROGRAMS.prefork}.js`, harness).href)).preforkFor(args);
-  const { main } = await import(new URL('cli/main.js', harness).href);
-  await main(args);
+  await (await import('./run-command.js')).runCommand(root, process);
 }

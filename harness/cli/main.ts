@@ -1,5 +1,6 @@
 import { fileURLToPath } from 'node:url';
 import { type Command, CommanderError } from 'commander';
+import { environment, invocation, print, printError, setExitCode } from '../base/invocation.js';
 import { UserError } from '../base/user-error.js';
 import { recover } from '../workspace/progress/recover.ts';
 import { speakPlainly } from '../workspace/terminal/plain.ts';
@@ -17,26 +18,36 @@ export async function main([name = '', ...typed]: readonly string[]): Promise<vo
   await recover();
   const { command } = (await import(`./commands/${name}.js`)) as { command: Command };
   const npm = name === 'test' ? 'npm test' : `npm run ${name}`;
-  command
-    .name(npm)
-    .usage(`${command.usage().replace('[options]', '')} -- [options]`.trim())
-    .option('--plain', 'in ASCII, and in sentences instead of pictures')
-    .exitOverride()
-    .configureOutput({ outputError: (text, write) => write(explained(text, npm)) });
+  // An earlier run in this process may have done this. Commander itself forgets the values that it parsed then.
+  if (command.name() !== npm) addSharedSettings(command, npm);
   // A reader like `head` may have enough before the end.
-  process.stdout.on('error', ({ code }: NodeJS.ErrnoException) => {
+  invocation().stdout.on('error', ({ code }: NodeJS.ErrnoException) => {
     process.exit(code === 'EPIPE' ? 0 : 1);
   });
   try {
     if (ROOT.includes('?')) throw new UserError(NO_QUESTION_MARK, 'rename it, then npm start');
     await command.parseAsync([...args, ...swallowed(command, npm, args)], { from: 'user' });
   } catch (error) {
-    if (error instanceof CommanderError) process.exitCode = error.exitCode === 0 ? 0 : 2;
+    if (error instanceof CommanderError) setExitCode(error.exitCode === 0 ? 0 : 2);
     else if (error instanceof UserError) {
-      process.stderr.write(`${error.message}\nNext: ${error.next}\n`);
-      process.exitCode = 2;
+      printError(`${error.message}\nNext: ${error.next}\n`);
+      setExitCode(2);
     } else throw error;
   }
+}
+
+/** Gives a command what all commands have. `npm` is what people type to run it. */
+function addSharedSettings(command: Command, npm: string): void {
+  command
+    .name(npm)
+    .usage(`${command.usage().replace('[options]', '')} -- [options]`.trim())
+    .option('--plain', 'in ASCII, and in sentences instead of pictures')
+    .exitOverride()
+    .configureOutput({
+      writeOut: print,
+      writeErr: printError,
+      outputError: (text, write) => write(explained(text, npm)),
+    });
 }
 
 /**
@@ -48,7 +59,7 @@ function swallowed(command: Command, npm: string, args: readonly string[]): read
     const name = long.slice(2);
     // If npm has a longer option that begins like ours, it thinks that we meant that one.
     const value =
-      process.env[`npm_config_${name}`] ?? process.env[`npm_config_${name}_description`];
+      environment()[`npm_config_${name}`] ?? environment()[`npm_config_${name}_description`];
     if (value === undefined || value === '' || value === 'false' || args.includes(long)) return [];
     if (!required) return [long];
     if (value !== 'true') return [long, value];
@@ -68,4 +79,5 @@ function explained(text: string, npm: string): string {
 const NO_QUESTION_MARK = `There mustn't be a ? in the name of the folder: ${ROOT}`;
 
 // To debug the harness without its compile cache: npx tsx harness/cli/main.ts hint 01
-if (process.argv[1] === fileURLToPath(import.meta.url)) void main(process.argv.slice(2));
+const [, program, ...typedArgs] = invocation().argv;
+if (program === fileURLToPath(import.meta.url)) void main(typedArgs);

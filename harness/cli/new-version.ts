@@ -1,6 +1,7 @@
 import { spawn } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
+import { environment } from '../base/invocation.js';
 import { commitNamed, isAncestor } from '../base/git.js';
 import { hasVersion } from '../updater/lineage.js';
 import { refOf, trackingRef } from '../updater/remote.js';
@@ -41,7 +42,7 @@ export function lookForUpdate(found: (reason: string) => void): void {
         stdio: 'ignore',
         detached: process.platform !== 'win32',
         windowsHide: true,
-        env: { ...process.env, ...NO_QUESTIONS },
+        env: { ...environment(), ...NO_QUESTIONS },
       },
     )
       .on('error', () => {})

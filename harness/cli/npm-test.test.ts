@@ -3,10 +3,12 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { askedExercise } from '../workspace/progress/asked-exercise.ts';
 import { exercises } from '../workspace/exercises/catalog.ts';
-import { command } from '../dev/e2e/command.ts';
+import { spawnCommand } from '../dev/e2e/command.ts';
 import { ROOT } from '../workspace/system/paths.js';
 import { copy } from '../base/platform/files.js';
-import { clock, edited, folder, json, type JsonReport } from '../dev/e2e/clock-attempts.ts';
+import { clock, edited, folder, type JsonReport, reportIn } from '../dev/e2e/clock-attempts.ts';
+
+const json = (args: readonly string[]) => reportIn(spawnCommand([...args, '--json']));
 
 describe('npm test', () => {
   test('gives the solutions in a whole checkout full points, and exits with 0', () => {
@@ -22,7 +24,7 @@ describe('npm test', () => {
   });
 
   test('says where the stub is still to do and what to run next, and exits with 1', () => {
-    const { exitCode, stdout } = command(['test', '01']);
+    const { exitCode, stdout } = spawnCommand(['test', '01']);
     expect(exitCode).toBe(1);
     expect(stdout).toMatch(
       /You haven't written step 1 yet.*\n +at exercises[\\/]01-lamport-clock[\\/]lamport-clock.ts:\d+/,
@@ -34,7 +36,7 @@ describe('npm test', () => {
     for (const query of ['1', 'lamport', 'exercises/01-lamport-clock/'])
       expect(askedExercise(query).id).toBe(clock);
     const standing = join(ROOT, 'exercises', clock);
-    const { stdout } = command(['test', '--json', '--only', 'own-events'], { standing });
+    const { stdout } = spawnCommand(['test', '--json', '--only', 'own-events'], { standing });
     expect((JSON.parse(stdout) as JsonReport).exercises[0]?.id).toBe(clock);
   });
 
@@ -56,7 +58,7 @@ describe('npm test', () => {
   test('prints a story of at most 80 columns without colour into a pipe', () => {
     const from = edited('off by one', 'remote.time) + 1', 'remote.time)');
     const only = ['--only', 'clock-condition'];
-    const { stdout } = command(['test', '01', '--from', from, ...only]);
+    const { stdout } = spawnCommand(['test', '01', '--from', from, ...only]);
     expect(stdout).toContain('Counterexample, shrunk to');
     // A command to paste is as long as what it names makes it.
     const lines = stdout.split('\n').filter((line) => !/^ (Again|Hint|Look|Share): /.test(line));

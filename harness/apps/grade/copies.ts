@@ -1,4 +1,5 @@
 import { existsSync, readFileSync } from 'node:fs';
+import { oncePerCommand } from '../../base/invocation.js';
 import { type Exercise, exercises, numberOf } from '../../workspace/exercises/catalog.ts';
 import { givenVersionsOf } from '../../attempt/former-given.ts';
 import { unwrittenStub } from '../../workspace/exercises/stub-in-git.ts';
@@ -77,16 +78,13 @@ export function copiedSteps(person: Graded, copies: readonly CopiedCode[]): read
   });
 }
 
+/** A solution is parsed once for the whole class. */
 function dictatedIn(id: string): readonly boolean[] {
-  const steps =
-    dictated.get(id) ??
+  return oncePerCommand(`dictated steps of ${id}`, () =>
     exercises()
       .filter((each) => each.id === id)
-      .flatMap(dictatedSteps);
-  dictated.set(id, steps);
-  return steps;
+      .flatMap(dictatedSteps),
+  );
 }
 
-/** By exercise, so that a solution is parsed once for the whole class. */
-const dictated = new Map<string, readonly boolean[]>();
 const MAX_NAMED = 5;

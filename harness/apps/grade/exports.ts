@@ -1,3 +1,4 @@
+import { oncePerCommand } from '../../base/invocation.js';
 import { savedText } from '../../attempt/saved-text.ts';
 import { type Exercise, exercises } from '../../workspace/exercises/catalog.ts';
 import { unwrittenStub } from '../../workspace/exercises/stub-in-git.ts';
@@ -31,11 +32,10 @@ export function otherExercisesIn(code: string, { id }: Exercise): readonly Exerc
     .map(({ exercise }) => exercise);
 }
 
-function stubExports(): NonNullable<typeof stubs> {
-  return (stubs ??= exercises().map((it) => ({
-    exercise: it,
-    names: exportsOf(unwrittenStub(it)),
-  })));
+function stubExports(): readonly { exercise: Exercise; names: ReadonlySet<string> }[] {
+  return oncePerCommand('exports of the stubs', () =>
+    exercises().map((it) => ({ exercise: it, names: exportsOf(unwrittenStub(it)) })),
+  );
 }
 
 /** Without a parser, because code with a missing brace is an attempt too. */
@@ -45,7 +45,6 @@ function exportsOf(code: string): ReadonlySet<string> {
   return new Set([...declared, ...listed].flatMap((it) => it.match(/\w+/g)?.at(-1) ?? []));
 }
 
-let stubs: readonly { exercise: Exercise; names: ReadonlySet<string> }[] | undefined;
 /** As a Jaccard index. People export helpers of their own, and many exercises have a `Server`. */
 const MIN_SIMILARITY = 0.5;
 const DECLARATION =

@@ -1,4 +1,5 @@
 import { basename } from 'node:path';
+import { oncePerCommand } from '../../base/invocation.js';
 import { type Exercise, exercises } from '../../workspace/exercises/catalog.ts';
 import { ARCHIVE } from './archive.ts';
 import { uploadNamed } from './platforms.ts';
@@ -6,7 +7,7 @@ import { uploadNamed } from './platforms.ts';
 // What the names that people give to their files say.
 
 /** The exercises that a name mentions, however it's spelled: `LamportClock`, `lamport_clock`. */
-export function exercisesNamed(name: string, all = (known ??= exercises())): readonly Exercise[] {
+export function exercisesNamed(name: string, all = knownExercises()): readonly Exercise[] {
   const letters = (text: string) => text.toLowerCase().replaceAll(/[^a-z]/g, '');
   const own = letters(uploadNamed(name)?.file ?? name);
   return all.filter(({ file }) => own.includes(letters(basename(file, '.ts'))));
@@ -46,8 +47,11 @@ export function peopleAmong(names: readonly string[]): ReadonlySet<string> {
   return new Set(names.map(personIn).filter((person) => person !== ''));
 }
 
-/** Read once: an archive may have 100,000 names. */
-let known: readonly Exercise[] | undefined;
+/** The exercises are read only once, because an archive may have 100,000 names. */
+function knownExercises(): readonly Exercise[] {
+  return oncePerCommand('exercises to look for in names', exercises);
+}
+
 const ENDING = /(?:\.(?:[mc]?ts|tsx|txt|md|pdf|docx?|xlsx?|od[st]|html|png|jpe?g|db|ini))+$/i;
 const THING =
   /^(?:patterns|of|distributed|systems|kata|main|src|code|solution|submission|essay|docs|part\d*|readme|notes|report|index|feedback|grades|roster|thumbs|desktop)$/i;

@@ -1,5 +1,6 @@
 // The formats in which an autograder or a CI system shows one student their grade.
 import { resolve } from 'node:path';
+import { environment, print } from '../../base/invocation.js';
 import { workingDirectory } from '../../workspace/exercises/typed-path.ts';
 import { save } from '../../workspace/system/save.ts';
 import { classroom } from './classroom.ts';
@@ -31,7 +32,7 @@ export const FORMATS: readonly Format[] = [
   {
     option: 'classroom50',
     file: () => 'result.json',
-    text: (report) => json(classroom50(report, submissionIn(process.env), new Date())),
+    text: (report) => json(classroom50(report, submissionIn(environment()), new Date())),
   },
   {
     option: 'gradescope',
@@ -53,7 +54,7 @@ export function writeReports(
   const report = studentReport(person, options.showPrivate, showsQuestions);
   for (const format of formatsIn(options)) {
     const file = format.file(options);
-    if (file === undefined) process.stdout.write(format.text(report));
+    if (file === undefined) print(format.text(report));
     else save(resolve(workingDirectory(), file), format.text(report));
   }
 }

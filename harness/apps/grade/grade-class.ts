@@ -1,4 +1,5 @@
 // From the hand-ins to everybody's marks: judges them, applies the instructor's corrections, and finds what's still open.
+import { invocation } from '../../base/invocation.js';
 import type { Exercise } from '../../workspace/exercises/catalog.ts';
 import { ownTestsLeftOut } from '../../workspace/exercises/own-test-files.ts';
 import { sandbox } from '../../workspace/runner/sandbox.ts';
@@ -125,7 +126,8 @@ async function judge(
   if (all.some(isStrangers)) say((await sandbox()).sentences);
   const folders = chosen.map(({ folder }) => folder);
   const grades = await gradeCheckouts(folders, counted, (nth) => {
-    if (process.stderr.isTTY) say(`grading ${nth + 1} of ${chosen.length}: ${chosen[nth]?.name} …`);
+    if (invocation().stderr.isTTY)
+      say(`grading ${nth + 1} of ${chosen.length}: ${chosen[nth]?.name} …`);
   });
   return chosen.map(
     ({ checkout, name, id, isLate, group, returnTo, questions, settled }, nth) =>

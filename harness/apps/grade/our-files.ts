@@ -1,6 +1,7 @@
 // Tells the files that come from the kata, or from an earlier run of grading, from a student's own.
 import { existsSync, readdirSync } from 'node:fs';
 import { dirname, join, sep } from 'node:path';
+import { oncePerCommand } from '../../base/invocation.js';
 import { COURSE_FILE, GRADING_PAGE } from '../../base/hand-out.js';
 import { MOVED_PAGES } from '../../base/moved-pages.js';
 import type { Exercise } from '../../workspace/exercises/catalog.ts';
@@ -52,13 +53,14 @@ function withoutManuals(item: Item, path: string): readonly Item[] {
 
 /** The paths of all that we have in `docs/`. The moved pages are added, because this may be a hand-out, which lacks some. */
 function manuals(): readonly string[] {
-  if (knownManuals) return knownManuals;
-  const files = tried(() => readdirSync(join(ROOT, 'docs'), { recursive: true, encoding: 'utf8' }));
-  const paths = files?.map((file) => `docs/${file.replaceAll(sep, '/')}`) ?? [];
-  knownManuals = [...paths, ...MOVED_PAGES.values()];
-  return knownManuals;
+  return oncePerCommand('paths of the manuals', () => {
+    const files = tried(() =>
+      readdirSync(join(ROOT, 'docs'), { recursive: true, encoding: 'utf8' }),
+    );
+    const paths = files?.map((file) => `docs/${file.replaceAll(sep, '/')}`) ?? [];
+    return [...paths, ...MOVED_PAGES.values()];
+  });
 }
 
-let knownManuals: readonly string[] | undefined;
 /** The folders of a checkout that aren't searched for a student's other files. */
 const KATA = new Set(['exercises', 'solutions', 'harness', 'slides']);

@@ -1,3 +1,4 @@
+import { oncePerCommand } from '../../base/invocation.js';
 import type { Exercise } from '../../workspace/exercises/catalog.ts';
 import { blankOf } from '../../workspace/exercises/blank.ts';
 import { givenVersionsOf } from '../../attempt/former-given.ts';
@@ -215,15 +216,13 @@ function isUntouched(attempt: HandedInAttempt): boolean {
 
 export function hasOnlyStubCode(attempt: HandedInAttempt): boolean {
   const { exercise } = attempt;
-  if (!stubs.has(exercise.id))
-    stubs.set(
-      exercise.id,
-      [unwrittenStub(exercise), blankOf(exercise) ?? []]
-        .flat()
-        .flatMap(givenVersionsOf)
-        .map(withoutLayout),
-    );
-  return stubs.get(exercise.id)!.includes(withoutLayout(codeOf(attempt)));
+  const stubs = oncePerCommand(`stubs of ${exercise.id}`, () =>
+    [unwrittenStub(exercise), blankOf(exercise) ?? []]
+      .flat()
+      .flatMap(givenVersionsOf)
+      .map(withoutLayout),
+  );
+  return stubs.includes(withoutLayout(codeOf(attempt)));
 }
 
 /** A formatter may have run over a stub, and another release may have worded its doc comments differently. */
@@ -253,5 +252,4 @@ export function groupedBy<Item>(
   return groups;
 }
 
-const stubs = new Map<string, readonly string[]>();
 const texts = new WeakMap<HandedInAttempt, string>();

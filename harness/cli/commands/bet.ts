@@ -1,4 +1,5 @@
 import { Command } from 'commander';
+import { print } from '../../base/invocation.js';
 import { UserError } from '../../base/user-error.js';
 import { askedAttempt } from '../../workspace/progress/asked-exercise.ts';
 import { betsOf } from '../../workspace/progress/bets.ts';
@@ -55,13 +56,13 @@ async function bet(query: string | undefined, typed: string | undefined): Promis
       ? ' That was the last bet. Next: npm start'
       : `${lines(`Next bet: ${next.bet}`)}\n See: npm run bet ${number}`,
   ];
-  process.stdout.write(`\n${parts.join('\n\n')}\n`);
+  print(`\n${parts.join('\n\n')}\n`);
 }
 
 /** A guarantee's id, or '' if somebody only wants the answer. Undefined after Ctrl-C. */
 async function askForBet(question: string, ids: readonly string[]): Promise<string | undefined> {
   const choices = ids.map((id, i) => `${String(i + 1).padStart(4)}  ${id}`);
-  process.stdout.write(`\n${paint().bold(paragraph(question))}\n\n${choices.join('\n')}\n\n`);
+  print(`\n${paint().bold(paragraph(question))}\n\n${choices.join('\n')}\n\n`);
   for (;;) {
     const typed = (
       await answerTo(' Your bet (its number, or just Enter for the answer): ')
@@ -69,6 +70,6 @@ async function askForBet(question: string, ids: readonly string[]): Promise<stri
     if (typed === undefined || typed === '' || ids.includes(typed)) return typed;
     const chosen = ids[Number(typed) - 1];
     if (chosen !== undefined) return chosen;
-    process.stdout.write(` That's no number from 1 to ${ids.length}.\n`);
+    print(` That's no number from 1 to ${ids.length}.\n`);
   }
 }

@@ -1,4 +1,5 @@
 import { Command } from 'commander';
+import { print } from '../../base/invocation.js';
 import { exercises, findExercise, numberOf } from '../../workspace/exercises/catalog.ts';
 import { offer } from '../../workspace/progress/kept-attempts.ts';
 import { rememberGreen } from '../../workspace/progress/progress.ts';
@@ -24,7 +25,7 @@ function catchUp(query: string): void {
   replaceAttempts(solutions, next, ({ kept, changed }) => {
     for (const exercise of upTo) rememberGreen(exercise, true);
     const lines = upTo.map((each) => ` ${each.id}  ${changed.includes(each) ? PUT : SAME}`);
-    process.stdout.write(`\n${lines.join('\n')}\n\n${offer(kept)} Next: npm start\n`);
+    print(`\n${lines.join('\n')}\n\n${offer(kept)} Next: npm start\n`);
   });
 }
 

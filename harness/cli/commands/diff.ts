@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { Command, Option } from 'commander';
+import { invocation, print, printError } from '../../base/invocation.js';
 import { mendOf } from '../../apps/diff/mend.ts';
 import { ownStructureText } from '../../apps/diff/own-structure.ts';
 import { peopleIn } from '../../apps/diff/people.ts';
@@ -70,7 +71,7 @@ async function diff(
   // A scorecard gives no code away, and needs no solution.
   const isByScorecard = isProject(exercise) && !unified && !stub;
   const other = isByScorecard ? undefined : stub ? stubInGit(exercise, next) : solutionOf(exercise);
-  const isAsked = options.steps || all || (process.stdout.isTTY && !unified && !stub);
+  const isAsked = options.steps || all || (invocation().stdout.isTTY && !unified && !stub);
   const isStepwise = isAsked && exercise.steps.length > 0 && !isProject(exercise);
   const isJudged = isStepwise || isByScorecard;
   if (isJudged) await checkedPrivatePoints([exercise]);
@@ -80,27 +81,26 @@ async function diff(
   if (from === undefined) {
     const mustAsk = !stub && !reveal && !isByScorecard;
     if (mustAsk && !(await mayReveal(attemptText(exercise.stub), next, unified))) return;
-    process.stdout.write(await show());
+    print(await show());
   } else {
     const { checkouts, leftOut } = peopleIn(from, exercise, person);
-    for (const line of leftOut) process.stderr.write(` ${visible(line)}\n`);
+    for (const line of leftOut) printError(` ${visible(line)}\n`);
     if (isJudged && checkouts.some(({ folder }) => typeof folder === 'string' && isForeign(folder)))
-      process.stderr.write(`${paragraph((await sandbox()).sentences)}\n`);
+      printError(`${paragraph((await sandbox()).sentences)}\n`);
     for (const { name, folder } of checkouts) {
-      if (name !== from) process.stdout.write(paint().bold(`\n── ${visible(name)} ──\n`));
+      if (name !== from) print(paint().bold(`\n── ${visible(name)} ──\n`));
       try {
         if (folder instanceof UserError) throw new UserError(folder.message, HELP);
-        process.stdout.write(await show(folder));
+        print(await show(folder));
       } catch (error) {
         if (checkouts.length === 1 || !(error instanceof UserError)) throw error;
-        process.stdout.write(`\n${paragraph(visible(error.message))}\n`);
+        print(`\n${paragraph(visible(error.message))}\n`);
       }
     }
   }
   const who = person === undefined ? '' : ` ${pasted(person)}`;
   const where = from === undefined ? '' : ` --from ${pasted(from)}`;
-  const offerCode = (option: string) =>
-    process.stdout.write(`\n All code: ${next}${who} -- ${option}${where}\n`);
+  const offerCode = (option: string) => print(`\n All code: ${next}${who} -- ${option}${where}\n`);
   if (isByScorecard) offerCode(hasSolutions() ? '--unified' : '--stub');
   else if (isStepwise && !all) offerCode('--all');
 }
@@ -117,7 +117,7 @@ async function compared(
   const read = folder === undefined ? { value: attemptText(path) } : foreignAttempt(path);
   if ('cannot' in read) throw new UserError(read.cannot[0].replace(/\nNext: .*/, ''), HELP);
   const attempt = { name: folder === undefined ? 'yours' : 'theirs', text: read.value };
-  const columns = Math.max(width(), process.stdout.columns || 0);
+  const columns = Math.max(width(), invocation().stdout.columns || 0);
   const view = { name: attempt.name, columns, all };
   if (other === undefined)
     return `\n${projectText(await review(exercise, attempt.text, folder), view)}\n`;
@@ -150,15 +150,13 @@ async function mayReveal(attempt: string, next: string, unified = false): Promis
   const sentence = paragraph(
     `This shows the solution of ${/^\d/.test(parts) ? 'step ' : ''}${parts}, which you haven't written yet.`,
   ).trimStart();
-  if (!process.stdin.isTTY) {
-    process.stdout.write(
-      `\n ${sentence}\n Next: ${next} -- --reveal${unified ? ' --unified' : ''}\n`,
-    );
+  if (!invocation().stdin.isTTY) {
+    print(`\n ${sentence}\n Next: ${next} -- --reveal${unified ? ' --unified' : ''}\n`);
     return false;
   }
   const answer = await answerTo(`\n ${sentence}\n Go on? (y/n) `);
   if (/^\s*y/i.test(answer ?? '')) return true;
-  process.stdout.write(`${answer === undefined ? '\n' : ''} Next: ${next} -- --stub\n`);
+  print(`${answer === undefined ? '\n' : ''} Next: ${next} -- --stub\n`);
   return false;
 }
 

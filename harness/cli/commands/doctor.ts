@@ -2,6 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { accessSync, constants, mkdirSync, statfsSync } from 'node:fs';
 import { join } from 'node:path';
 import { Command } from 'commander';
+import { environment, invocation, print, setExitCode } from '../../base/invocation.js';
 import { wrap } from '../../engine/text/wrap.ts';
 import { exercisesAndOutages } from '../../workspace/exercises/catalog.ts';
 import { troubleWithFile } from '../../workspace/exercises/attempt-file.ts';
@@ -27,7 +28,7 @@ export const command = new Command()
     'Says what this machine lacks. The exit code is 1 if something is missing that matters.',
   )
   .action(() => {
-    process.exitCode = doctor() ? 0 : 1;
+    setExitCode(doctor() ? 0 : 1);
   });
 
 /** Prints all findings. Returns whether everything that the kata needs is there. */
@@ -45,7 +46,7 @@ function doctor(): boolean {
     }),
   );
   const ill = findings.some(({ mark }) => mark === '✗');
-  process.stdout.write(`\n${lines.join('\n')}\n\n ${ill ? ILL : WELL}\n`);
+  print(`\n${lines.join('\n')}\n\n ${ill ? ILL : WELL}\n`);
   return !ill;
 }
 
@@ -76,7 +77,7 @@ function installer(): readonly Finding[] {
     ...(other === undefined
       ? []
       : [`you use ${other}. That works, but the kata installs with npm`]),
-    ...(process.env['NODE_ENV'] === 'production' ? [PRODUCTION] : []),
+    ...(environment()['NODE_ENV'] === 'production' ? [PRODUCTION] : []),
   ].map((says) => ({ what: 'npm', mark: '·', says }));
 }
 
@@ -121,7 +122,10 @@ function memory(): Finding {
 }
 
 function git(): Finding {
-  const { status, stdout } = spawnSync('git', ['--version'], { encoding: 'utf8' });
+  const { status, stdout } = spawnSync('git', ['--version'], {
+    encoding: 'utf8',
+    env: environment(),
+  });
   if (status !== 0) return { what: 'git', mark: '·', says: NO_GIT };
   const distrust = distrustOf(ROOT);
   if (distrust)
@@ -130,7 +134,7 @@ function git(): Finding {
 }
 
 function terminal(): Finding {
-  const { isTTY, columns } = process.stdout;
+  const { isTTY, columns } = invocation().stdout;
   if (isTTY !== true) return { what: 'terminal', mark: '·', says: NO_TERMINAL };
   const colours = paint().level > 0 ? 'in colour' : 'without colour';
   if (columns >= 80) return { what: 'terminal', mark: '✓', says: `${columns} columns, ${colours}` };

@@ -1,4 +1,5 @@
 import { Command, InvalidArgumentError } from 'commander';
+import { environment, print, printError, setExitCode } from '../../base/invocation.js';
 import { type MarkSheet, readMarkSheet } from '../../apps/grade/answers.ts';
 import { submissionIn } from '../../apps/grade/classroom50.ts';
 import { formatsIn } from '../../apps/grade/formats.ts';
@@ -56,7 +57,7 @@ export const command = new Command()
   )
   .option('--junit <file>', 'write a JUnit report as well')
   .action(async (checkouts: readonly string[], options: GradeOptions) => {
-    process.exitCode = (await grade([...checkouts, ...(options.from ?? [])], options)) ? 0 : 1;
+    setExitCode((await grade([...checkouts, ...(options.from ?? [])], options)) ? 0 : 1);
   });
 
 /**
@@ -67,7 +68,7 @@ export const command = new Command()
 async function grade(typed: readonly string[], options: GradeOptions): Promise<boolean> {
   const job = jobOf(typed, options);
   const handIns = findHandIns(job);
-  if (options.classroom50) submissionIn(process.env);
+  if (options.classroom50) submissionIn(environment());
   const graded = await gradeClass(job, handIns);
   const { grades, results, copies } = graded;
   if (options.questions) writeQuestions(options.questions, graded.rows, separatorFor(options));
@@ -75,9 +76,9 @@ async function grade(typed: readonly string[], options: GradeOptions): Promise<b
   for (const sentence of graded.aboutCap) say(sentence);
   const concerned = grades.filter((each) => isConcerned(job, each));
   if (!options.classroom)
-    process.stdout.write(options.json ? resultsText(results) : gradeTable(concerned, copies));
+    print(options.json ? resultsText(results) : gradeTable(concerned, copies));
   await writeGrades(job, handIns, graded);
-  process.stderr.write(questionList(grades, graded.unowned, options.questions));
+  printError(questionList(grades, graded.unowned, options.questions));
   return !results.isIncomplete;
 }
 
@@ -154,11 +155,11 @@ function percentage(typed: string): number {
 
 /** Not where the grades go, so that those can go through a pipe. */
 function say(sentences: string): void {
-  process.stderr.write(`${paragraph(visible(sentences))}\n`);
+  printError(`${paragraph(visible(sentences))}\n`);
 }
 
 function list(sentences: readonly string[]): void {
-  for (const sentence of sentences) process.stderr.write(` ${visible(sentence)}\n`);
+  for (const sentence of sentences) printError(` ${visible(sentence)}\n`);
 }
 
 const HELP = 'npm run grade -- --help';

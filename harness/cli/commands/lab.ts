@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs';
 import { dirname, join, relative, sep } from 'node:path';
 import { Command, Option } from 'commander';
+import { invocation, print, printError, setExitCode } from '../../base/invocation.js';
 import { csv } from '../../apps/lab/csv.ts';
 import type { Lab, Result } from '../../engine/contracts/lab.ts';
 import { screen } from '../../apps/lab/screen.ts';
@@ -41,7 +42,7 @@ export const command = new Command()
     ),
   )
   .action(async (query: string | undefined, options: LabOptions) => {
-    process.exitCode = (await lab(query, options)) ? 0 : 1;
+    setExitCode((await lab(query, options)) ? 0 : 1);
   });
 
 interface LabOptions {
@@ -55,7 +56,7 @@ async function lab(query: string | undefined, options: LabOptions): Promise<bool
   const exercise = askedLab(query);
   if (exercise === undefined) {
     const labs = withLab().map((each) => `   npm run lab ${numberOf(each)}   ${each.title}\n`);
-    process.stdout.write(`\n ${CHOICE}\n\n${labs.join('')}`);
+    print(`\n ${CHOICE}\n\n${labs.join('')}`);
     return true;
   }
   const again = `npm test ${numberOf(exercise)}${options.from === undefined ? '' : ` -- --from ${pasted(options.from)}`}`;
@@ -65,7 +66,7 @@ async function lab(query: string | undefined, options: LabOptions): Promise<bool
   const { files, title, jobs, runs, report } = await load(exercise, attempt, again, options);
   const began = performance.now();
   const results = await measure(files, jobs, options.runs ?? runs, showProgress);
-  if (process.stderr.isTTY) process.stderr.write(`\r${' '.repeat(40)}\r`);
+  if (invocation().stderr.isTTY) printError(`\r${' '.repeat(40)}\r`);
   const tookMs = performance.now() - began;
 
   const sections = report(results);
@@ -76,7 +77,7 @@ async function lab(query: string | undefined, options: LabOptions): Promise<bool
   save(picture, svg(name, sections));
   save(numbers, csv(results));
   const colour = paint();
-  process.stdout.write(
+  print(
     [
       `\n ${colour.bold(name)}\n`,
       screen(sections, { blocks: showsMore(), bold: (text) => colour.bold(text) }),
@@ -126,8 +127,8 @@ async function load(
 // ── What is shown and kept ───────────────────────────────────────────────────────────────────────
 
 function showProgress(done: number, of: number): void {
-  if (!process.stderr.isTTY) return;
-  process.stderr.write(`\r ${done.toLocaleString('en')} of ${of.toLocaleString('en')} runs`);
+  if (!invocation().stderr.isTTY) return;
+  printError(`\r ${done.toLocaleString('en')} of ${of.toLocaleString('en')} runs`);
 }
 
 function troubles(results: readonly Result[], again: string): readonly string[] {

@@ -1,4 +1,5 @@
 import { Command } from 'commander';
+import { print, setExitCode } from '../../base/invocation.js';
 import { wrap } from '../../engine/text/wrap.ts';
 import { type Exercise, findExercise, numberOf } from '../../workspace/exercises/catalog.ts';
 import { needSolutions, solutionOf } from '../../workspace/exercises/solution.ts';
@@ -26,7 +27,7 @@ export const command = new Command()
   .option('--tell', 'shows the changed lines instead, and what there is to learn')
   .option('--only <guarantee>', 'tries another guarantee than the one that it usually breaks')
   .action(async (query: string, words: readonly string[], options: MistakeOptions) => {
-    process.exitCode = (await mistake(query, words, options)) ? 0 : 1;
+    setExitCode((await mistake(query, words, options)) ? 0 : 1);
   });
 
 interface MistakeOptions {
@@ -47,7 +48,7 @@ async function mistake(
   needSolutions(exercise);
   if (words.length === 0) {
     if (tell) throw new UserError(TELL_WHICH, `npm run mistake ${numberOf(exercise)}`);
-    process.stdout.write(list(exercise, await knownMistakes(exercise)));
+    print(list(exercise, await knownMistakes(exercise)));
     return true;
   }
   const asked = words.join(' ');
@@ -55,7 +56,7 @@ async function mistake(
   // The words that were typed, and no more of the title: the room may still be guessing.
   const again = shows(exercise, asked);
   if (tell) {
-    process.stdout.write(explainMistake(exercise, found, withMistake(exercise, found), again));
+    print(explainMistake(exercise, found, withMistake(exercise, found), again));
     return true;
   }
   const tried = { ...found, breaks: only ?? found.breaks };
@@ -65,7 +66,7 @@ async function mistake(
     ...(isCaught ? [] : [paragraph(NOT_CAUGHT(tried, only === undefined))]),
     nextSteps(exercise, tried, file, again),
   ];
-  process.stdout.write(`\n${parts.join('\n\n')}\n`);
+  print(`\n${parts.join('\n\n')}\n`);
   return isCaught;
 }
 

@@ -1,6 +1,7 @@
 import { join, relative } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { Command } from 'commander';
+import { print } from '../../base/invocation.js';
 import { buildPlayground } from '../../apps/playground/playground-build.ts';
 import { ROOT, STATE_DIR } from '../../workspace/system/paths.js';
 import { save } from '../../workspace/system/save.ts';
@@ -16,18 +17,18 @@ export const command = new Command()
     if (picture) return savePicture();
     const { playground, outages } = await buildPlayground(join(STATE_DIR, 'playground'));
     for (const sentence of await ownTestsLeftOut(exercisesAndOutages()))
-      console.log(paragraph(sentence));
-    console.log(
-      `Playground: ${relative(workingDirectory(), playground)}\n${NEXT}\n${pathToFileURL(playground)}`,
+      print(`${paragraph(sentence)}\n`);
+    print(
+      `Playground: ${relative(workingDirectory(), playground)}\n${NEXT}\n${pathToFileURL(playground)}\n`,
     );
-    console.log(`Only the outages, for a link to a colleague:\n${pathToFileURL(outages)}`);
+    print(`Only the outages, for a link to a colleague:\n${pathToFileURL(outages)}\n`);
   });
 
 async function savePicture(): Promise<void> {
   // Only this option needs the package that drives a browser.
   const { README_PICTURE, readmePicture } = await import('../../apps/playground/readme-picture.ts');
   save(join(ROOT, README_PICTURE), await readmePicture());
-  console.log(`Wrote ${README_PICTURE}`);
+  print(`Wrote ${README_PICTURE}\n`);
 }
 
 const NEXT = 'It needs no network. Put its folder on any web server, or open it in a browser:';

@@ -1,4 +1,5 @@
 import { Command } from 'commander';
+import { print } from '../../base/invocation.js';
 import { askedExercise } from '../../workspace/progress/asked-exercise.ts';
 import { offer } from '../../workspace/progress/kept-attempts.ts';
 import { workOn } from '../../workspace/progress/progress.ts';
@@ -26,9 +27,7 @@ function reset(query: string | undefined, options: { readonly blank?: boolean })
     forgetShown(exercise);
     if (isBlank) workOn(exercise);
     const now = changed.length === 0 ? untouched : replaced;
-    process.stdout.write(
-      `\n ${exercise.id} ${now}\n${offer(kept)} Next: npm test ${numberOf(exercise)}\n`,
-    );
+    print(`\n ${exercise.id} ${now}\n${offer(kept)} Next: npm test ${numberOf(exercise)}\n`);
   });
 }
 

@@ -1,6 +1,7 @@
 import { lstatSync, readFileSync } from 'node:fs';
 import { relative } from 'node:path';
 import { Command } from 'commander';
+import { print } from '../../base/invocation.js';
 import { exercisesAndOutages, findExercise, numberOf } from '../../workspace/exercises/catalog.ts';
 import {
   bringsBack,
@@ -29,7 +30,7 @@ function restore(copy: KeptAttempt): void {
   const what = whose === 'your code' ? `your copy ${number}` : `${whose} (copy ${number})`;
   replaceAttempts([{ exercise, source: bytesOf(copy) }], bringsBack(copy), ({ kept, changed }) => {
     const now = changed.length === 0 ? 'already: nothing to do' : 'again';
-    process.stdout.write(
+    print(
       `\n ${exercise.id} is ${what} ${now}.\n${offer(kept)} Next: npm test ${numberOf(exercise)}\n`,
     );
   });
@@ -77,7 +78,7 @@ function bytesOf({ path }: KeptAttempt): Buffer {
 
 function list(): void {
   const all = copies();
-  if (all.length === 0) return void process.stdout.write(`\n ${NONE}\n Next: npm start\n`);
+  if (all.length === 0) return print(`\n ${NONE}\n Next: npm start\n`);
   const attempts = allAttempts();
   const rows = all.map(({ number, name, path }) => {
     const attempt = attempts.find((each) => each.path === path);
@@ -97,7 +98,7 @@ function list(): void {
     ...(attempts.length < all.length ? [` ${OTHER}`] : []),
     newest ? ` To bring one back: ${bringsBack(newest)}` : ' Next: npm start',
   ];
-  process.stdout.write(`\n${lines.join('\n')}\n`);
+  print(`\n${lines.join('\n')}\n`);
 }
 
 function allAttempts(): readonly KeptAttempt[] {

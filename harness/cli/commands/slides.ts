@@ -1,5 +1,6 @@
 import { join, relative } from 'node:path';
 import { Command } from 'commander';
+import { print } from '../../base/invocation.js';
 import { UserError } from '../../base/user-error.js';
 import { needSolutions } from '../../workspace/exercises/solution.ts';
 import { attemptsFolder } from '../../workspace/exercises/attempts-folder.ts';
@@ -33,26 +34,26 @@ async function slides({ from, port, build, pdf }: SlidesOptions): Promise<void> 
   needSolutions();
   refuseLeaks();
   if (ROOT.includes('#')) throw new UserError(NO_HASH, 'rename it, then npm run slides');
+  const named = relative(workingDirectory(), FOLDER);
   if (build) {
     await buildSlides(FOLDER);
     await buildPlayground(FOLDER);
-    process.stdout.write(`Slides: ${join(NAMED, 'index.html')}\n${NO_SERVER}\n`);
+    print(`Slides: ${join(named, 'index.html')}\n${NO_SERVER}\n`);
   }
   if (pdf) {
     const { printSlides } = await import('../../apps/slides/slides-pdf.ts');
     for (const { deck, pages } of await printSlides(FOLDER))
-      process.stdout.write(`${quoted(join(NAMED, `${deck}.pdf`))}: ${pages} pages\n`);
+      print(`${quoted(join(named, `${deck}.pdf`))}: ${pages} pages\n`);
   }
   if (build || pdf) return;
   const attempts = from === undefined ? undefined : attemptsFolder(from, workingDirectory());
   const server = await serveSlides({ attempts, port });
   // Do this before printing the address, because a script that reads it may send the signal at once.
   process.once('SIGINT', () => process.exit());
-  process.stdout.write(`Slides: ${server.url} (Ctrl-C ends them)\n`);
+  print(`Slides: ${server.url} (Ctrl-C ends them)\n`);
 }
 
 /** Vite would end the file's name at the #. */
 const NO_HASH = `The slides need a folder without a # in its name, and this is ${ROOT}`;
 const FOLDER = join(STATE_DIR, 'slides');
-const NAMED = relative(workingDirectory(), FOLDER);
 const NO_SERVER = 'Next: open it in a browser. It needs no server and no network.';

@@ -1,5 +1,6 @@
 import { randomInt } from 'node:crypto';
 import { Command, Option } from 'commander';
+import { print, setExitCode } from '../../base/invocation.js';
 import { askedExercise } from '../../workspace/progress/asked-exercise.ts';
 import { attemptsFolder } from '../../workspace/exercises/attempts-folder.ts';
 import { type Exercise, numberOf } from '../../workspace/exercises/catalog.ts';
@@ -31,7 +32,7 @@ export const command = new Command()
   )
   .addOption(from())
   .action(async (query: string | undefined, options: SoakOptions) => {
-    process.exitCode = (await soak(query, options)) ? 0 : 1;
+    setExitCode((await soak(query, options)) ? 0 : 1);
   });
 
 interface SoakOptions {
@@ -50,22 +51,22 @@ async function soak(query: string | undefined, options: SoakOptions): Promise<bo
     ? idleSoakOf(exercise)
     : longSoakOf(exercise, options.seed ?? randomInt(2 ** 31), options.runs);
   const { seed, rounds, runs } = plan;
-  process.stdout.write(
+  print(
     `\n ${exercise.id}: ${plural(rounds, 'round')} of ${runs ?? 'the usual number of'} schedules, from seed ${seed}\n\n`,
   );
   for await (const { round, seed: own, result } of soakRounds(exercise, plan, { from })) {
-    if (round === 1) process.stdout.write(leftOut(exercise, result));
-    process.stdout.write(` round ${round} of ${rounds}   seed ${own}   ${result.verdict}\n`);
+    if (round === 1) print(leftOut(exercise, result));
+    print(` round ${round} of ${rounds}   seed ${own}   ${result.verdict}\n`);
     if (result.verdict === 'holds' || (options.idle && result.verdict === 'not decided')) continue;
     rememberFailure([result], { from, runs });
     const theirs = options.from === undefined ? '' : `--from ${pasted(options.from)} `;
     const again = (id: string) =>
       `${theirs}--only ${id} --seed ${own}${runs ? ` --runs ${runs}` : ''}`;
-    process.stdout.write(await broken(result, from, again));
-    if (isRed(result)) process.stdout.write(`${shareCommand(failureIn(result, { runs }))}\n`);
+    print(await broken(result, from, again));
+    if (isRed(result)) print(`${shareCommand(failureIn(result, { runs }))}\n`);
     return false;
   }
-  process.stdout.write(`\n ${HELD}\n`);
+  print(`\n ${HELD}\n`);
   return true;
 }
 

@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { Command } from 'commander';
+import { print } from '../../base/invocation.js';
 import { update } from '../../updater/update.js';
 import { UserError } from '../../base/user-error.js';
 import { handOut } from '../../workspace/exercises/hand-out.ts';
@@ -58,5 +59,5 @@ async function handOutTo(typed: string): Promise<void> {
   const next = before
     ? 'push it, and have people type npm run update'
     : 'push it to a new repository, and let people clone that';
-  process.stdout.write(`\n${said.map((each) => paragraph(each)).join('\n\n')}\n Next: ${next}\n`);
+  print(`\n${said.map((each) => paragraph(each)).join('\n\n')}\n Next: ${next}\n`);
 }

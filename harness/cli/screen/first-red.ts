@@ -1,3 +1,4 @@
+import { invocation } from '../../base/invocation.js';
 import type { Outcome } from '../../engine/guarantee/marking/judge.ts';
 import { paint } from '../../workspace/terminal/paint.ts';
 import { isPlain, width } from '../../workspace/terminal/plain.ts';
@@ -16,7 +17,7 @@ export class FirstRed {
   #lines = 0;
   #story: readonly string[] = [];
 
-  constructor(screen: Screen = process.stdout) {
+  constructor(screen: Screen = invocation().stdout) {
     this.#screen = screen;
   }
 

@@ -1,3 +1,4 @@
+import { print } from '../../base/invocation.js';
 import type { Outcome } from '../../engine/guarantee/marking/judge.ts';
 import type { WindowSize } from '../../engine/story/window-size.ts';
 import type { Recording } from '../../engine/story/recording/recording.ts';
@@ -46,7 +47,7 @@ export class WatchView {
     this.#pager = undefined;
     this.#footer = [`${why ?? 'The tests run'} …`];
     if (this.hasWindow) this.#draw();
-    else if (why !== undefined) process.stdout.write(`\n── ${why} ${'─'.repeat(43)}\n`);
+    else if (why !== undefined) print(`\n── ${why} ${'─'.repeat(43)}\n`);
   }
 
   /** A failure, while the other guarantees are still being judged. A screen reader would read it twice. */
@@ -102,8 +103,8 @@ export class WatchView {
     if (this.hasWindow) return this.#draw();
     const lines = position && stepLines(recording, position, roomNow());
     const end = ` There are no more ${recording.turns ? 'turns' : 'events'}.`;
-    process.stdout.write(`\n${lines?.join('\n') ?? end}\n`);
-    if (position && recording.turns) process.stdout.write(`${paragraph(turnKeys(position))}\n`);
+    print(`\n${lines?.join('\n') ?? end}\n`);
+    if (position && recording.turns) print(`${paragraph(turnKeys(position))}\n`);
   }
 
   /** Shows the result again, if a step or other text has taken its place. Returns whether one had. */
@@ -121,13 +122,13 @@ export class WatchView {
     this.#shown = { ...this.#shown, typeError };
     if (typeError === undefined) return;
     if (this.#window?.isOpen) this.#draw();
-    else process.stdout.write(`\n${typeErrorLines(this.#shown, width()).join('\n')}`);
+    else print(`\n${typeErrorLines(this.#shown, width()).join('\n')}`);
   }
 
   say(sentence: string, how: News = 'once'): void {
     if (this.hasWindow) this.#news.set(how, sentence);
     if (this.#window?.isOpen) this.#draw();
-    else process.stdout.write(`\n${paragraph(sentence)}\n`);
+    else print(`\n${paragraph(sentence)}\n`);
   }
 
   /** The whole story, below every guarantee's verdict once those are known. */
@@ -140,20 +141,20 @@ export class WatchView {
 
   /** Shows a text of any length from its first line on, in place of the result. */
   page(text: string): void {
-    if (!this.hasWindow) return this.aside(() => process.stdout.write(text));
+    if (!this.hasWindow) return this.aside(() => print(text));
     this.#pager = new Pager(text);
     this.#draw();
   }
 
   /** Prints something outside the window, where it stays, with the keys below it. */
-  aside(print: () => void): void {
+  aside(write: () => void): void {
     this.close();
     // Earlier hints would look like the answer. They move up into the terminal's scrollback.
-    if (this.hasWindow) process.stdout.write('\n'.repeat(windowSize()?.rows ?? 0) + TOP_LEFT);
-    print();
+    if (this.hasWindow) print('\n'.repeat(windowSize()?.rows ?? 0) + TOP_LEFT);
+    write();
     const back = this.hasWindow ? ['Press Enter to go back.'] : [];
     const lines = [...back, ...this.#footer].map((each) => paragraph(each)).join('\n');
-    process.stdout.write(`\n${lines}\n`);
+    print(`\n${lines}\n`);
   }
 
   close(): void {

@@ -1,5 +1,6 @@
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
+import { environment } from '../../base/invocation.js';
 import type { RoomLink } from '../../apps/room/room-link.ts';
 import type { Exercise } from '../../workspace/exercises/catalog.ts';
 import { course } from '../../workspace/exercises/course.ts';
@@ -48,6 +49,10 @@ export function boardAt(current: Exercise | undefined): string {
 export function launch(...args: readonly string[]): number {
   const script = join(ROOT, 'harness/cli/launch.js');
   return (
-    spawnSync(process.execPath, [script, ...args], { cwd: ROOT, stdio: 'inherit' }).status ?? 130
+    spawnSync(process.execPath, [script, ...args], {
+      cwd: ROOT,
+      env: environment(),
+      stdio: 'inherit',
+    }).status ?? 130
   );
 }

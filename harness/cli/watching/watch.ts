@@ -1,3 +1,4 @@
+import { invocation, print } from '../../base/invocation.js';
 import { ROOM_KEYS, type RoomKey } from '../../apps/room/room-link.ts';
 import type { Outcome } from '../../engine/guarantee/marking/judge.ts';
 import { type Exercise, exercisesAndOutages, numberOf } from '../../workspace/exercises/catalog.ts';
@@ -142,7 +143,7 @@ export function watch(exercise: Exercise, isAsked: boolean, session: WatchSessio
       running.abort();
       keys.end();
       for (const unwatch of watchers) unwatch();
-      process.stdout.off('resize', resized);
+      invocation().stdout.off('resize', resized);
       resolve(how);
     };
     const commands = commandsFor(exercise, isInRoom);
@@ -191,7 +192,7 @@ export function watch(exercise: Exercise, isAsked: boolean, session: WatchSessio
         () => shared,
       ),
     );
-    process.stdout.on('resize', resized);
+    invocation().stdout.on('resize', resized);
   });
 }
 
@@ -209,12 +210,12 @@ function withNextFailure(judged: ShownResult): ShownResult {
 }
 
 function printToken({ result, focus }: ShownResult): void {
-  process.stdout.write(`\n${shareCommand(failureIn(result, {}, focus)) || ` ${NO_TOKEN}`}\n`);
+  print(`\n${shareCommand(failureIn(result, {}, focus)) || ` ${NO_TOKEN}`}\n`);
 }
 
 function runCommand(command: string, exercise: Exercise): void {
   const args = command.split(' ').toSpliced(1, 0, numberOf(exercise));
-  process.stdout.write(`\n Running npm run ${args.join(' ')} …\n`);
+  print(`\n Running npm run ${args.join(' ')} …\n`);
   launch(...args.filter((each) => each !== '--'));
 }
 

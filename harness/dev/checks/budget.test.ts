@@ -2,7 +2,7 @@ import { lstatSync, readdirSync, readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { parseSync } from 'rolldown/utils';
 import { expect, test } from 'vitest';
-import { command } from '../e2e/command.ts';
+import { spawnCommand } from '../e2e/command.ts';
 import { ROOT } from '../../workspace/system/paths.js';
 
 /** Attendees install over conference Wi-Fi. */
@@ -16,7 +16,7 @@ test(`at most ${MAX_PACKAGES} packages are installed`, () => {
 });
 
 test('the doctor says how many', () => {
-  expect(command(['doctor']).stdout).toContain(`all ${installed()} are installed`);
+  expect(spawnCommand(['doctor']).stdout).toContain(`all ${installed()} are installed`);
 });
 
 test(`they take at most ${MAX_MB} MB unpacked`, () => {

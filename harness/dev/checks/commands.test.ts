@@ -1,5 +1,5 @@
 import { readdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { expect, test } from 'vitest';
 import { ROOT } from '../../workspace/system/paths.js';
 
@@ -14,3 +14,20 @@ test('every npm script of the kata is a file in commands/, and every file there 
   const files = readdirSync(join(ROOT, 'harness/cli/commands'));
   expect(launched.map(([name]) => `${name}.ts`).toSorted()).toEqual(files.toSorted());
 });
+
+test('each command runs as a real process in some test', () => {
+  const tests = readdirSync(join(ROOT, 'harness'), { recursive: true, encoding: 'utf8' })
+    .filter((file) => file.endsWith('.test.ts'))
+    .map((file) => readFileSync(join(ROOT, 'harness', file), 'utf8'));
+  const spawned = tests.flatMap((code) => code.match(SPAWNED_COMMAND) ?? []);
+  const names = readdirSync(join(ROOT, 'harness/cli/commands')).map((file) =>
+    basename(file, '.ts'),
+  );
+  expect(
+    names.filter((name) => !spawned.includes(name)),
+    'Run each of these once with spawnCommand or checkout.spawned',
+  ).toEqual([]);
+});
+
+/** The first argument of `spawnCommand`, of `checkout.spawned` or of launch.js, if it's written out. */
+const SPAWNED_COMMAND = /(?<=(?:spawnCommand|\.spawned)\(\[\s*'|launch\.js'\)?, ')[a-z-]+/g;

@@ -4,11 +4,14 @@ import { describe, expect, test } from 'vitest';
 import { findExercise } from '../../workspace/exercises/catalog.ts';
 import { run } from '../../workspace/runner/run.ts';
 import { command, withBareDashes } from './command.ts';
-import { attempt, clock, edited, folder, json, solution } from './clock-attempts.ts';
+import { attempt, clock, edited, folder, reportIn, solution } from './clock-attempts.ts';
 
 /** What the screen says of an attempt, in one line without the line breaks of 80 columns. */
-function told(from: string, ...args: readonly string[]): { exitCode: number | null; said: string } {
-  const { exitCode, stdout, stderr } = command(['test', '01', '--from', from, ...args]);
+async function told(
+  from: string,
+  ...args: readonly string[]
+): Promise<{ exitCode: number | null; said: string }> {
+  const { exitCode, stdout, stderr } = await command(['test', '01', '--from', from, ...args]);
   return { exitCode, said: (stdout + stderr).replace(/\s+/g, ' ') };
 }
 
@@ -45,8 +48,8 @@ describe('bad input gets one clear sentence and the next command', () => {
       /doesn't have any exercises.*Next/s,
     ],
     ['a file for a folder', ['test', '--from', 'LICENSE'], /isn't a folder.*Next/s],
-  ])('%s', (_, args, sentence) => {
-    const { exitCode, stdout, stderr } = command(args);
+  ])('%s', async (_, args, sentence) => {
+    const { exitCode, stdout, stderr } = await command(args);
     expect(stderr).toMatch(sentence);
     expect(stderr).not.toMatch(/^\s+at /m);
     expect(stdout).toBe('');
@@ -55,10 +58,10 @@ describe('bad input gets one clear sentence and the next command', () => {
 
   test.skipIf(process.platform === 'win32' || process.getuid?.() === 0)(
     'a folder that cannot be read',
-    () => {
+    async () => {
       const from = attempt('unreadable', solution);
       chmodSync(from, 0o000);
-      const { exitCode, said } = told(from);
+      const { exitCode, said } = await told(from);
       chmodSync(from, 0o755);
       expect(said).toContain("can't be read");
       expect(exitCode).toBe(2);
@@ -157,46 +160,48 @@ describe('bad input gets one clear sentence and the next command', () => {
     expect([result?.verdict, result?.points]).toEqual(['error', 0]);
   });
 
-  test('Math.random() in a process: the error says what to use instead', () => {
+  test('Math.random() in a process: the error says what to use instead', async () => {
     const from = edited('chance', 'this.time += 1;', 'this.time += Math.random();');
-    const { said } = told(from, '--only', 'clock-condition');
+    const { said } = await told(from, '--only', 'clock-condition');
     expect(said).toMatch(/ called Math.random\(\) in the step '.*'. Use this.random\(\) instead/);
   });
 
-  test('shows output from outside a process below the story', () => {
+  test('shows output from outside a process below the story', async () => {
     const from = edited(
       'chatty',
       'this.time += 1;',
       "console.log('now', this.time); this.time += 1;",
     );
-    expect(told(from, '--only', 'own-events').said).toMatch(/Printed by own-events .* now \d+/);
+    expect((await told(from, '--only', 'own-events')).said).toMatch(
+      /Printed by own-events .* now \d+/,
+    );
   });
 
-  test('an option that npm took for itself still works', () => {
-    const { stdout } = command(['test', '01'], { env: { npm_config_json: 'true' } });
+  test('an option that npm took for itself still works', async () => {
+    const { stdout } = await command(['test', '01'], { env: { npm_config_json: 'true' } });
     expect(JSON.parse(stdout)).toHaveProperty('exercises');
   });
 
-  test('but not if npm dropped its value', () => {
+  test('but not if npm dropped its value', async () => {
     const env = { npm_config_seed: 'true' };
-    const { exitCode, stdout, stderr } = command(['test', '01', '7'], { env });
+    const { exitCode, stdout, stderr } = await command(['test', '01', '7'], { env });
     expect(stderr).toContain('npm kept --seed for itself');
     expect(stderr).toContain(withBareDashes('Next: npm test 01 "--" --seed 7'));
     expect([exitCode, stdout]).toEqual([2, '']);
   });
 
-  test('a syntax error fails the guarantees of its file, and only its written steps count', () => {
+  test('a syntax error fails the guarantees of its file, and only its written steps count', async () => {
     const from = edited('half-written', '  tick(): Timestamp {', '  tick(: Timestamp {');
-    const { exitCode, report } = json(['test', '--from', from]);
+    const { exitCode, report } = reportIn(await command(['test', '--from', from, '--json']));
     expect(exitCode).toBe(1);
     expect(report.exercises).toHaveLength(1);
     expect(report.exercises[0]).toMatchObject({ id: clock, verdict: 'error', points: 0, of: 100 });
   });
 
-  test('an attempt whose file is missing', () => {
+  test('an attempt whose file is missing', async () => {
     const from = join(folder, 'empty');
     mkdirSync(join(from, clock), { recursive: true });
-    const { exitCode, said } = told(from);
+    const { exitCode, said } = await told(from);
     expect(said).toContain("lamport-clock.ts isn't there");
     expect(exitCode).toBe(1);
   });

@@ -13,9 +13,9 @@ test('a green exercise offers a bet, and npm run bet answers one after the other
   const clock = '01-lamport-clock/lamport-clock.ts';
   writeFileSync(join(checkout.root, 'exercises', clock), checkout.read('solutions', clock));
   const bets = await betsOf(findExercise('01'));
-  expect(checkout.told('test', '01').said).toContain(`A bet: ${bets[0]?.bet}`);
+  expect((await checkout.told('test', '01')).said).toContain(`A bet: ${bets[0]?.bet}`);
   for (const [i, { bet, breaks, lesson }] of bets.entries()) {
-    const { exitCode, said } = checkout.told('bet', '01');
+    const { exitCode, said } = await checkout.told('bet', '01');
     expect(said).toMatch(new RegExp(` ✗ ${breaks} `));
     for (const text of [bet, lesson]) expect(said).toContain(text);
     const next = bets[i + 1];
@@ -25,11 +25,11 @@ test('a green exercise offers a bet, and npm run bet answers one after the other
 });
 
 test('it takes a bet before it tells', async () => {
-  expect(checkout.told('bet', '01', 'nonsense').said).toContain('You can bet on own-events, ');
-  expect(checkout.told('bet', '01', 'own-events').said).toContain(
+  expect(checkout.spawned(['bet', '01', 'nonsense']).said).toContain('You can bet on own-events, ');
+  expect((await checkout.told('bet', '01', 'own-events')).said).toContain(
     "You lose: the tests of own-events don't notice it. It breaks clock-condition.",
   );
-  expect(checkout.told('bet', '01', 'clock-condition').said).toContain('You win');
+  expect((await checkout.told('bet', '01', 'clock-condition')).said).toContain('You win');
 });
 
 test.skipIf(!hasTmux)('in a terminal, it asks for the bet', async () => {
@@ -45,12 +45,12 @@ test.skipIf(!hasTmux)('in a terminal, it asks for the bet', async () => {
   await screen.says('You win: it breaks clock-condition.');
 });
 
-test('hint stays with the guarantee that was on the screen', () => {
+test('hint stays with the guarantee that was on the screen', async () => {
   const clock = '01-lamport-clock/lamport-clock.ts';
   const source = checkout.read('solutions', clock).replace('remote.time) + 1', 'remote.time)');
   writeFileSync(join(checkout.root, 'exercises', clock), source);
-  checkout.told('test', '01', 'clock-condition');
-  expect(checkout.told('hint', '01').said).toMatch(/^ clock-condition Nudge/);
-  checkout.told('test', '01');
-  expect(checkout.told('hint', '01').said).toMatch(/^ letters-move-clocks Nudge/);
+  await checkout.told('test', '01', 'clock-condition');
+  expect((await checkout.told('hint', '01')).said).toMatch(/^ clock-condition Nudge/);
+  await checkout.told('test', '01');
+  expect((await checkout.told('hint', '01')).said).toMatch(/^ letters-move-clocks Nudge/);
 });

@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { expect } from 'vitest';
 import { findExercise } from '../../workspace/exercises/catalog.ts';
 import { solutionOf } from '../../workspace/exercises/solution.ts';
-import { command } from './command.ts';
+import type { CommandResult } from './command.ts';
 import { save } from '../../workspace/system/save.ts';
 import { makeTemporaryFolder } from '../../workspace/system/temporary-folder.ts';
 
@@ -36,10 +36,10 @@ export interface JsonReport {
   }[];
 }
 
-export function json(
-  args: readonly string[],
-  env = {},
-): { exitCode: number | null; report: JsonReport } {
-  const { exitCode, stdout } = command([...args, '--json'], { env });
+/** The exit code and the report of an `npm test` that ran with `--json`. */
+export function reportIn({ exitCode, stdout }: CommandResult): {
+  exitCode: number | null;
+  report: JsonReport;
+} {
   return { exitCode, report: JSON.parse(stdout) as JsonReport };
 }

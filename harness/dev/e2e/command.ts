@@ -1,6 +1,17 @@
 import { spawnSync } from 'node:child_process';
+import { EventEmitter } from 'node:events';
+import { realpathSync } from 'node:fs';
 import { join } from 'node:path';
+import { Readable, Writable } from 'node:stream';
+import { afterAll, afterEach, expect, vi } from 'vitest';
+import { type Invocation, invocation } from '../../base/invocation.js';
+import { endWarmWorkers, runCommand } from '../../cli/run-command.js';
 import { ROOT } from '../../workspace/system/paths.js';
+
+afterEach(() => {
+  if (invocation() !== process) throw new Error('A command is still running. Is an await missing?');
+});
+afterAll(endWarmWorkers);
 
 /** For tests: what a command printed. */
 export interface CommandResult {
@@ -9,32 +20,89 @@ export interface CommandResult {
   readonly stderr: string;
 }
 
-/** Runs a command as npm would, without a terminal and without colour. `standing` is the folder you're in. */
-export function command(
+interface CommandOptions {
+  readonly root?: string;
+  /** The folder in which the command is typed. The default is `root`. */
+  readonly standing?: string;
+  readonly env?: Record<string, string>;
+}
+
+/**
+ * Runs a command in the test's own thread, without a terminal and without colour. That saves starting Node and loading
+ * the harness, and the command finds the warm workers of the previous one.
+ *
+ * @throws Error if the command needs a process of its own, which `spawnCommand` gives it
+ */
+export async function command(
   args: readonly string[],
-  {
-    root = ROOT,
-    standing = root,
-    env = {},
-  }: { root?: string; standing?: string; env?: Record<string, string> } = {},
-): CommandResult {
-  const { status, stdout, stderr } = spawnSync(
-    process.execPath,
-    [join(root, 'harness/cli/launch.js'), ...args],
-    {
-      cwd: root,
-      encoding: 'utf8',
-      env: {
-        ...outsideOfVitest(),
-        ...ONE_WORKER,
-        ...forgets(root),
-        INIT_CWD: standing,
-        NO_COLOR: '1',
-        ...env,
-      },
-    },
-  );
-  return { exitCode: status, stdout: withBareDashes(stdout), stderr: withBareDashes(stderr) };
+  options: CommandOptions = {},
+): Promise<CommandResult> {
+  const root = realpathSync(options.root ?? ROOT);
+  const [stdout, stderr] = [new CollectedOutput(), new CollectedOutput()];
+  const given = Object.assign(new EventEmitter(), {
+    argv: [process.execPath, join(root, LAUNCHER), ...args],
+    env: environmentFor(options),
+    stdin: Readable.from([]),
+    stdout,
+    stderr,
+    exitCode: 0,
+  });
+  const bypasses = [process.stdout, process.stderr].map((stream) => vi.spyOn(stream, 'write'));
+  // A thread can't change its directory, but the engine asks for it to shorten the paths in a story.
+  const directory = vi.spyOn(process, 'cwd').mockReturnValue(root);
+  try {
+    // Like pipes, these streams lack the members that only a terminal has.
+    await runCommand(root, given as unknown as Invocation);
+    const lost = bypasses.flatMap(({ mock }) => mock.calls.map(([text]) => String(text)));
+    expect(lost, "This went to the process's own output, so use spawnCommand").toEqual([]);
+  } finally {
+    for (const spy of [...bypasses, directory]) spy.mockRestore();
+  }
+  if (Object.isFrozen(Math))
+    throw new Error('An attempt has frozen the built-ins of this thread, so use spawnCommand.');
+  given.emit('exit');
+  return resultOf(given.exitCode, stdout.text, stderr.text);
+}
+
+/**
+ * Runs a command as a real process, as npm would, without a terminal and without colour. Each command has one such
+ * test. It's also needed if the process itself is what's tested, or if the command loads an attempt without a worker.
+ */
+export function spawnCommand(args: readonly string[], options: CommandOptions = {}): CommandResult {
+  const { root = ROOT } = options;
+  const { status, stdout, stderr } = spawnSync(process.execPath, [join(root, LAUNCHER), ...args], {
+    cwd: root,
+    encoding: 'utf8',
+    env: environmentFor(options),
+  });
+  return resultOf(status, stdout, stderr);
+}
+
+const LAUNCHER = 'harness/cli/launch.js';
+
+function environmentFor({ root = ROOT, standing = root, env }: CommandOptions): NodeJS.ProcessEnv {
+  return {
+    ...outsideOfVitest(),
+    ...ONE_WORKER,
+    ...forgets(root),
+    INIT_CWD: standing,
+    NO_COLOR: '1',
+    ...env,
+  };
+}
+
+function resultOf(exitCode: number | null, stdout: string, stderr: string): CommandResult {
+  return { exitCode, stdout: withBareDashes(stdout), stderr: withBareDashes(stderr) };
+}
+
+/** A stream that keeps all that's written to it. */
+class CollectedOutput extends Writable {
+  text = '';
+
+  override _write(chunk: Buffer, _encoding: string, done: () => void): void {
+    this.text += chunk.toString();
+    done();
+  }
 }
 
 /** Other tests have the cores, so a second worker would only warm up in vain. The tests in a terminal use the whole pool. */

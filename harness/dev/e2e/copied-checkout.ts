@@ -13,7 +13,8 @@ import { join, sep } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { compiledFolder, ensureCompiled } from '../../workspace/build/compiled.js';
 import { withoutMarks } from '../../engine/guarantee/under-test/stub-marks.ts';
-import { command, outsideOfVitest, type CommandResult } from './command.ts';
+import { endWarmWorkers } from '../../cli/run-command.js';
+import { command, outsideOfVitest, spawnCommand, type CommandResult } from './command.ts';
 import { ROOT } from '../../workspace/system/paths.js';
 import { copy, remove } from '../../base/platform/files.js';
 import { git } from '../../base/git.js';
@@ -28,15 +29,17 @@ export interface CheckoutResult extends CommandResult {
 /** For tests: a copy of this checkout, for commands that change files. */
 export interface CopiedCheckout {
   readonly root: string;
-  /** Runs a command. `said` is all that it printed, in one line. */
-  told(...args: readonly string[]): CheckoutResult;
-  /** The same with other environment variables. */
-  ran(args: readonly string[], env: Record<string, string>): CheckoutResult;
-  /** The same as if the disk were full. Not on Windows. */
+  /** Runs a command in the test's own thread. `said` is all that it printed, in one line. */
+  told(...args: readonly string[]): Promise<CheckoutResult>;
+  /** Runs a command in the test's own thread, with further environment variables. */
+  ran(args: readonly string[], env: Record<string, string>): Promise<CheckoutResult>;
+  /** Runs a command as a real process. */
+  spawned(args: readonly string[], env?: Record<string, string>): CheckoutResult;
+  /** Runs a command as a real process that finds the disk full. Not on Windows. */
   toldOnFullDisk(...args: readonly string[]): CheckoutResult;
   /** A solution comes as people get to see it. */
   read(...path: readonly string[]): string;
-  remove(): void;
+  remove(): Promise<void>;
 }
 
 /** Copies this checkout to a folder whose name has spaces, a quote and a % in it, as some folders do. */
@@ -56,16 +59,18 @@ export function copyCheckout({
     spawnSync('git', ['init', '-q'], { cwd: root });
     commit(root, 'exercises');
   }
-  const ran = (args: readonly string[], more: Record<string, string>): CheckoutResult => {
+  const optionsWith = (more: Record<string, string>) => ({
+    root,
     // Keeps git from finding a repository in a folder above.
-    const env = { GIT_CEILING_DIRECTORIES: tmpdir(), ...more };
-    const answer = command(args, { root, standing: root, env });
-    return { ...answer, said: (answer.stdout + answer.stderr).replace(/\s+/g, ' ') };
-  };
+    env: { GIT_CEILING_DIRECTORIES: tmpdir(), ...more },
+  });
+  const ran = async (args: readonly string[], env: Record<string, string>) =>
+    withSaid(await command(args, optionsWith(env)));
   return {
     root,
     ran,
     told: (...args) => ran(args, {}),
+    spawned: (args, env = {}) => withSaid(spawnCommand(args, optionsWith(env))),
     toldOnFullDisk(...args) {
       const limited = `trap '' XFSZ; ulimit -f 0; exec "$0" harness/cli/launch.js "$@"`;
       const { status, stdout, stderr } = spawnSync(
@@ -77,14 +82,23 @@ export function copyCheckout({
           env: { ...outsideOfVitest(), INIT_CWD: root, NO_COLOR: '1' },
         },
       );
-      return { exitCode: status, stdout, stderr, said: (stdout + stderr).replace(/\s+/g, ' ') };
+      return withSaid({ exitCode: status, stdout, stderr });
     },
     read(...path) {
       const text = readFileSync(join(root, ...path), 'utf8');
       return path[0]?.startsWith('solutions') ? withoutMarks(text) : text;
     },
-    remove: () => remove(root),
+    async remove() {
+      // Windows can't remove a folder that a process is working in.
+      await endWarmWorkers();
+      remove(root);
+    },
   };
+}
+
+/** Adds all that a command printed as one line, so that a test doesn't depend on where lines break. */
+function withSaid(result: CommandResult): CheckoutResult {
+  return { ...result, said: (result.stdout + result.stderr).replace(/\s+/g, ' ') };
 }
 
 /** Imports a file of a copy's compiled harness, such as `workspace/exercises/catalog.js`. Its root is the copy. */

@@ -8,7 +8,7 @@ import { git } from '../../base/git.js';
 import { COURSE_FILE } from '../../base/hand-out.js';
 import { copy, remove } from '../../base/platform/files.js';
 import { ROOT } from '../../workspace/system/paths.js';
-import { command, outsideOfVitest, temporaryIn } from './command.ts';
+import { command, outsideOfVitest, temporaryIn, spawnCommand } from './command.ts';
 import { commit, copyCheckout, copyCompiled } from './copied-checkout.ts';
 import { save } from '../../workspace/system/save.ts';
 import { makeTemporaryFolder } from '../../workspace/system/temporary-folder.ts';
@@ -41,22 +41,22 @@ beforeAll(() => {
 
 afterAll(() => instructor.remove());
 
-test('npm start follows the course', () => {
-  const { said } = instructor.told('start');
+test('npm start follows the course', async () => {
+  const { said } = await instructor.told('start');
   expect(said).toMatch(/Your course › 06-\S+ .*90 min weight 2 next · 01-.* · 15-majority-quorum/);
   expect(said).toContain('3 of 3 to go, about 140 minutes. Unsafe code gets at most 5 %');
   expect(said).toContain('Then: npm test 06');
 });
 
-test('two exercises with one number both work, and commands name the right one', () => {
+test('two exercises with one number both work, and commands name the right one', async () => {
   for (const id of [OWN, '15-write-the-test']) {
-    expect(instructor.told('test', id).said).toContain(`npm run hint ${id}`);
-    expect(instructor.told('hint', id).exitCode).toBe(0);
+    expect((await instructor.told('test', id)).said).toContain(`npm run hint ${id}`);
+    expect((await instructor.told('hint', id)).exitCode).toBe(0);
   }
-  expect(instructor.told('test', '15').said).toContain(`Next: npm test ${OWN}`);
+  expect((await instructor.told('test', '15')).said).toContain(`Next: npm test ${OWN}`);
 });
 
-test("grade has the instructor's weights and cap, whatever a student's file says", () => {
+test("grade has the instructor's weights and cap, whatever a student's file says", async () => {
   const ada = join(folder, 'ada');
   const clock = '01-lamport-clock/lamport-clock.ts';
   const quorum = instructor.read('solutions', OWN, 'majority-quorum.ts');
@@ -66,38 +66,38 @@ test("grade has the instructor's weights and cap, whatever a student's file says
     quorum.replace('Math.floor(n / 2) + 1', 'Math.ceil(n / 2)'),
   );
   save(join(ada, COURSE_FILE), '01 weight=100');
-  const { said } = instructor.told('grade', ada);
+  const { said } = await instructor.told('grade', ada);
   expect(said).toMatch(/06 01 15-majority-quorum total .*ada – 100 5 \(10\) unsafe 55\/350/);
   expect(said).toContain('The total is weighted: 06 × 2, 01 × 0.5, 15-majority-quorum × 1.');
-  expect(instructor.told('grade', ada, '--only', '15').said).toContain('5/100');
+  expect((await instructor.told('grade', ada, '--only', '15')).said).toContain('5/100');
 });
 
-test("an autograder runs in the student's checkout, so it ignores the file there", () => {
-  const { stdout } = instructor.told('grade', '--classroom', '--only', '01');
+test("an autograder runs in the student's checkout, so it ignores the file there", async () => {
+  const { stdout } = await instructor.told('grade', '--classroom', '--only', '01');
   expect(JSON.parse(stdout)).toMatchObject({ max_score: 100 });
 });
 
-test('--prepare has the course, with its minutes', () => {
-  expect(instructor.told('room', '--prepare').exitCode).toBe(0);
+test('--prepare has the course, with its minutes', async () => {
+  expect((await instructor.told('room', '--prepare')).exitCode).toBe(0);
   const notes = instructor.read('.kata/before/notes.html').replaceAll(/(<[^>]*>|\s)+/g, ' ');
   expect(notes).toMatch(
     /0:00 90 (\d+) 06 Raft leader election 1:30 25 Discuss 06 1:55 30 .* write for \1 minutes/,
   );
 });
 
-test("an instructor's agenda is found by its title, even after an update has moved it", () => {
+test("an instructor's agenda is found by its title, even after an update has moved it", async () => {
   const agenda =
     '### Einführung \n| from | minutes | what |\n|-|-|-|\n| 0:00 | 45 | 01 Clocks | \n';
   save(join(instructor.root, '.kata/attempts/001/WORKSHOP.md'), agenda);
   for (const name of ['Einführung', 'einf-hrung'])
-    expect(instructor.told('room', '--prepare', '--agenda', name).said).toContain(
+    expect((await instructor.told('room', '--prepare', '--agenda', name)).said).toContain(
       'Notes: Einführung',
     );
 });
 
 describe('the hand-out', () => {
-  test('has only the course, and its grading rule', () => {
-    const { said } = instructor.told('update', '--hand-out', handOut);
+  test('has only the course, and its grading rule', async () => {
+    const { said } = await instructor.told('update', '--hand-out', handOut);
     expect(said).not.toContain('Warning');
     expect(exercisesIn(handOut)).toEqual(['01-lamport-clock', '06-raft-leader-election', OWN]);
     const readme = readFileSync(join(handOut, 'README.md'), 'utf8');
@@ -161,32 +161,34 @@ describe('the hand-out', () => {
     }
   });
 
-  test("brings next week's exercise, and warns that it gives an answer away", () => {
+  test("brings next week's exercise, and warns that it gives an answer away", async () => {
     const student = join(folder, 'student');
     git(folder, ['clone', '--quiet', handOut, student]);
     symlinkSync(join(ROOT, 'node_modules'), join(student, 'node_modules'), 'junction');
     appendFileSync(join(student, 'exercises/01-lamport-clock/lamport-clock.ts'), '// Mine.\n');
     teach(`${COURSE}07`);
     const before = git(handOut, ['rev-parse', '--short', 'HEAD']);
-    const { said } = instructor.told('update', '--hand-out', handOut);
+    const { said } = await instructor.told('update', '--hand-out', handOut);
     expect(said).toContain('Warning: 07-election-stall-lab gives away most of the answer to 06.');
     expect(said).toContain(`git reset --hard ${before} in that folder`);
-    const { stdout } = command(['update'], { root: student });
+    const { stdout } = spawnCommand(['update'], { root: student });
     expect(stdout).toContain('Your code is as you wrote it: 01.');
     expect(stdout).toContain('New exercises: 07-election-stall-lab.');
     copyCompiled(student);
-    expect(command(['start', '--board'], { root: student }).stdout).toContain('4 of 4 to go');
+    expect((await command(['start', '--board'], { root: student })).stdout).toContain(
+      '4 of 4 to go',
+    );
   });
 
-  test('warns if it no longer has an earlier week', () => {
+  test('warns if it no longer has an earlier week', async () => {
     teach('01\n07');
-    expect(instructor.told('update', '--hand-out', handOut).said).toContain(
+    expect((await instructor.told('update', '--hand-out', handOut)).said).toContain(
       `lose the brief and the tests of 06-raft-leader-election, ${OWN}.`,
     );
   });
 });
 
-test('a hand-out that still has half an exercise warns of no loss', () => {
+test('a hand-out that still has half an exercise warns of no loss', async () => {
   const { root } = instructor;
   remove(join(root, COURSE_FILE));
   // Each exercise has its run recorded, twice.
@@ -195,17 +197,17 @@ test('a hand-out that still has half an exercise warns of no loss', () => {
   save(join(root, 'exercises/60-half/README.md'), '# Not finished\n');
   commit(root, 'exercises');
   const whole = join(folder, 'whole');
-  instructor.told('update', '--hand-out', whole);
-  const { said } = instructor.told('update', '--hand-out', whole);
+  await instructor.told('update', '--hand-out', whole);
+  const { said } = await instructor.told('update', '--hand-out', whole);
   expect(said).toContain('already has your last commit');
   expect(said).not.toContain('60-half');
 });
 
-test('a mistake in the file gets one sentence, and an exercise still opens by its number', () => {
+test('a mistake in the file gets one sentence, and an exercise still opens by its number', async () => {
   teach('01\n00 weight=-2');
-  expect(instructor.told('start')).toMatchObject({
+  expect(await instructor.told('start')).toMatchObject({
     exitCode: 2,
     said: expect.stringContaining('exercises/course.txt, line 2: weight has to be'),
   });
-  expect(instructor.told('test', '01').said).toContain('to do');
+  expect((await instructor.told('test', '01')).said).toContain('to do');
 });

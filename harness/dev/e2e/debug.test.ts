@@ -7,7 +7,7 @@ import { afterEach, expect, onTestFinished, test } from 'vitest';
 import { DEFAULT_SEED } from '../../engine/guarantee/guarantee.ts';
 import { type Exercise, findExercise } from '../../workspace/exercises/catalog.ts';
 import { tokenOf, versionOf } from '../../workspace/progress/last-failure.ts';
-import { command, outsideOfVitest } from './command.ts';
+import { outsideOfVitest, spawnCommand } from './command.ts';
 import { hasTmux, terminal } from './terminal.ts';
 import { ROOT } from '../../workspace/system/paths.js';
 import { makeTemporaryFolder } from '../../workspace/system/temporary-folder.ts';
@@ -180,7 +180,7 @@ test('a taken port is told in one sentence, with the next command', async () => 
   await once(server, 'listening');
   const { port } = server.address() as AddressInfo;
   const args = ['test', '00', 'majority', '--from', 'exercises', '--port', String(port)];
-  const { exitCode, stderr } = command(args);
+  const { exitCode, stderr } = spawnCommand(args);
   server.close();
   expect(stderr).toBe(`Port ${port} is taken.\nNext: npm run replay -- --debug --port 0\n`);
   expect(exitCode).toBe(2);
@@ -188,7 +188,7 @@ test('a taken port is told in one sentence, with the next command', async () => 
 
 test("if nothing failed, it doesn't wait for anybody", () => {
   const args = ['test', '00', 'majority', '--from', 'solutions', '--port', '0'];
-  const { exitCode, stdout } = command(args);
+  const { exitCode, stdout } = spawnCommand(args);
   expect(stdout).toContain('There is no run to stop in.');
   expect(exitCode).toBe(0);
 });

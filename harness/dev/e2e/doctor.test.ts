@@ -1,7 +1,7 @@
 import { renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, describe, expect, test } from 'vitest';
-import { command } from './command.ts';
+import { afterAll, describe, expect, onTestFinished, test } from 'vitest';
+import { spawnCommand } from './command.ts';
 import { copyCheckout } from './copied-checkout.ts';
 
 const checkout = copyCheckout();
@@ -12,7 +12,7 @@ afterAll(() => checkout.remove());
 
 describe('npm run doctor', () => {
   test('says that everything is there, within 80 columns and without colour', () => {
-    const { exitCode, stdout, stderr } = checkout.told('doctor');
+    const { exitCode, stdout, stderr } = checkout.spawned(['doctor']);
     expect(stdout).toMatch(/^ ✓ packages +all \d+ are installed$/m);
     expect(stdout).toContain(`✓ Node       ${process.versions.node}`);
     expect(stdout).toContain('Next: npm start');
@@ -22,22 +22,21 @@ describe('npm run doctor', () => {
   });
 
   test("works without git and a browser, and says what they're for", () => {
-    const { exitCode, said } = checkout.ran(['doctor'], { PATH: '/nowhere', Path: '' });
+    const { exitCode, said } = checkout.spawned(['doctor'], { PATH: '/nowhere', Path: '' });
     expect(said).toMatch(/· git not found. You need it for npm run reset/);
     expect(exitCode).toBe(0);
   });
 
-  test('names safe.directory if git distrusts the folder, as do the commands that need git', () => {
+  test('names safe.directory if git distrusts the folder, as do the commands that need git', async () => {
     const other = copyCheckout({ git: true });
+    onTestFinished(other.remove);
     const env = {
       GIT_TEST_ASSUME_DIFFERENT_OWNER: '1',
       GIT_CONFIG_GLOBAL: join(other.root, 'no settings'),
       GIT_CONFIG_NOSYSTEM: '1',
     };
-    const lines = ['doctor', 'reset 01', 'diff 01 --stub', 'room --prepare'];
-    const answers = lines.map((line) => other.ran(line.split(' '), env));
-    other.remove();
-    for (const { exitCode, said } of answers) {
+    for (const line of ['doctor', 'reset 01', 'diff 01 --stub', 'room --prepare']) {
+      const { exitCode, said } = await other.ran(line.split(' '), env);
       expect(said).toMatch(/git distrusts .* Next: git config --global --add safe.directory "/);
       expect(exitCode).not.toBe(0);
     }
@@ -48,7 +47,7 @@ describe('npm run doctor', () => {
     const stub = checkout.read(clock);
     writeFileSync(join(checkout.root, clock), '');
     const env = { NODE_ENV: 'production', npm_config_user_agent: 'yarn/1.22.22' };
-    const { exitCode, said } = checkout.ran(['doctor'], env);
+    const { exitCode, said } = checkout.spawned(['doctor'], env);
     writeFileSync(join(checkout.root, clock), stub);
     expect(said).toMatch(/you use yarn.*NODE_ENV is production.*✗ exercises .*is empty/);
     expect(exitCode).toBe(1);
@@ -59,7 +58,7 @@ describe('npm run doctor', () => {
     const hash = `${root}#1`;
     renameSync(root, hash);
     const [doctor, slides, tests] = ['doctor', 'slides', 'test 00'].map((each) =>
-      command(each.split(' '), { root: hash }),
+      spawnCommand(each.split(' '), { root: hash }),
     );
     renameSync(hash, root);
     expect(doctor?.stdout.replace(/\s+/g, ' ')).toMatch(/✗ folder .*#1.* Rename it/);
@@ -79,9 +78,9 @@ describe('npm run doctor', () => {
     ],
     ['cannot read the lockfile', () => writeFileSync(lockfile, '{'), /✗ packages .*cannot be read/],
     ['finds no lockfile', () => rmSync(lockfile), /✗ packages .*Next: git checkout/],
-  ])('exits 1 where it %s', (_, spoil, sentence) => {
+  ])('exits 1 where it %s', async (_, spoil, sentence) => {
     spoil();
-    const { exitCode, said } = checkout.told('doctor');
+    const { exitCode, said } = await checkout.told('doctor');
     expect(said).toMatch(sentence);
     expect(said).toContain('Fix what is marked ✗');
     expect(exitCode).toBe(1);
@@ -91,7 +90,7 @@ describe('npm run doctor', () => {
     writeFileSync(lockfile, JSON.stringify(lock));
     rmSync(join(checkout.root, '.kata'), { recursive: true, force: true });
     writeFileSync(join(checkout.root, '.kata'), 'in the way');
-    const { exitCode, said } = checkout.told('doctor');
+    const { exitCode, said } = checkout.spawned(['doctor']);
     expect(said).toContain("· memory .kata can't be written");
     expect(exitCode).toBe(0);
   });

@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { connect, createServer } from 'node:net';
 import { promisify } from 'node:util';
 import { expect, onTestFinished, test } from 'vitest';
-import { command as run } from './command.ts';
+import { spawnCommand } from './command.ts';
 import { emptied } from './emptied.ts';
 import { hasTmux, terminal } from './terminal.ts';
 import { ROOT } from '../../workspace/system/paths.js';
@@ -70,9 +70,12 @@ test.skipIf(missing !== undefined)(
 
 test('a comparison without etcd judges the log, and says how to get the other column', () => {
   const amounts = ['--kills', '1', '--cuts', '1', '--seconds', '1'];
-  const { stdout, exitCode } = run(['etcd', '--compare', '--from', 'solutions', ...amounts], {
-    env: { PATH: '' },
-  });
+  const { stdout, exitCode } = spawnCommand(
+    ['etcd', '--compare', '--from', 'solutions', ...amounts],
+    {
+      env: { PATH: '' },
+    },
+  );
 
   expect(stdout).toMatch(/^ +yours\n start to first leader +[\d,]+ ms$/m);
   expect(stdout).toMatch(/^ 50 clients: writes a second +[\d,]+$/m);

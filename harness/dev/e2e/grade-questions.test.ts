@@ -20,7 +20,7 @@ function zip(files: Readonly<Record<string, string>>): Buffer {
   return archive.toBuffer();
 }
 
-test('two runs and one edited file settle a class, and a changed hand-in is asked about again', () => {
+test('two runs and one edited file settle a class, and a changed hand-in is asked about again', async () => {
   const home = makeTemporaryFolder('week 1 ');
   const at = (name: string) => join(home, name);
   const handIns = {
@@ -55,7 +55,7 @@ test('two runs and one edited file settle a class, and a changed hand-in is aske
     writeFileSync(at('q.csv'), table(rows, ';').replaceAll('\n', '\r\n'), 'latin1');
   };
 
-  const first = grade();
+  const first = await grade();
   expect([first.exitCode, uploaded()]).toEqual([1, ['Bob 100']]);
   expect(first.stdout).toMatch(/Ada .* withheld\n Bob .* 100\/100/);
   expect(sheet()).toHaveLength(6);
@@ -65,11 +65,11 @@ test('two runs and one edited file settle a class, and a changed hand-in is aske
   expect(rowOf('Fiona Smit')[5]).toMatch(/^A: Fiona Smith \(106\)\nB: Gus \(107\)\nC: nobody/);
 
   answer({ Ada: 'C', Cy: 'lots', 'Fiona Smit': '50' });
-  expect(grade().stderr.match(/q\.csv, line \d+/g)).toHaveLength(3);
+  expect((await grade()).stderr.match(/q\.csv, line \d+/g)).toHaveLength(3);
 
   answer({ Ada: 'b', Cy: '72,5', Di: 'A', Ed: 'B', 'Fiona Smit': 'A' });
   const edited = readFileSync(at('q.csv'));
-  expect([grade().exitCode, uploaded()]).toEqual([
+  expect([(await grade()).exitCode, uploaded()]).toEqual([
     0,
     ['Ada 100', 'Bob 100', 'Cy 72.5', 'Di 0', 'Ed 100', 'Fiona Smith 100'],
   ]);
@@ -78,7 +78,7 @@ test('two runs and one edited file settle a class, and a changed hand-in is aske
   save(at('class/cy_103_903_lamport-clock.ts'), WRONG);
   // One student fewer is without a hand-in, and that doesn't change whose Fiona's is.
   save(at('class/gus_107_907_lamport-clock.ts'), RIGHT);
-  const again = grade();
+  const again = await grade();
   expect([again.exitCode, uploaded()]).toEqual([
     1,
     ['Ada 100', 'Bob 100', 'Di 0', 'Ed 100', 'Fiona Smith 100', 'Gus 100'],
@@ -88,16 +88,19 @@ test('two runs and one edited file settle a class, and a changed hand-in is aske
   expect(marksOfCy).toEqual(['72,5', '']);
 });
 
-test("an autograder's folder is one student, who is shown a question", () => {
+test("an autograder's folder is one student, who is shown a question", async () => {
   const home = makeTemporaryFolder();
   const results = join(home, 'results.json');
-  const grade = () => {
-    command(['grade', join(home, 'submission'), '--only', '01', '--gradescope', results]);
+  const grade = async () => {
+    await command(['grade', join(home, 'submission'), '--only', '01', '--gradescope', results]);
     return JSON.parse(readFileSync(results, 'utf8'));
   };
   save(join(home, 'submission/ex1.ts'), RIGHT);
   save(join(home, 'submission/mine.ts'), `${RIGHT}\n// The same again.`);
-  expect(grade()).toMatchObject({ score: 100, output: '01-lamport-clock: 100 of 100 points.' });
+  expect(await grade()).toMatchObject({
+    score: 100,
+    output: '01-lamport-clock: 100 of 100 points.',
+  });
   save(join(home, 'submission/mine.ts'), WRONG);
-  expect(grade().output).toMatch(/Which counts, .*ex1\.ts or .*mine\.ts\?\n.*submit again/);
+  expect((await grade()).output).toMatch(/Which counts, .*ex1\.ts or .*mine\.ts\?\n.*submit again/);
 });

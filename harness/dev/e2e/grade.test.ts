@@ -5,7 +5,7 @@ import { exercises } from '../../workspace/exercises/catalog.ts';
 import { classroom } from '../../apps/grade/classroom.ts';
 import { submissionIn } from '../../apps/grade/classroom50.ts';
 import { studentReport } from '../../apps/grade/student-report.ts';
-import { command } from './command.ts';
+import { command, spawnCommand } from './command.ts';
 import type { Grade } from '../../apps/grade/grade-checkout.ts';
 import { ROOT } from '../../workspace/system/paths.js';
 import { save } from '../../workspace/system/save.ts';
@@ -33,7 +33,7 @@ writeFileSync(join(folder, 'cara.zip'), '');
 mkdirSync(join(folder, 'dan', 'essay'), { recursive: true });
 
 describe('npm run grade', () => {
-  test("turns Canvas's download and list into the file to import, and keeps its inputs", () => {
+  test("turns Canvas's download and list into the file to import, and keeps its inputs", async () => {
     const home = makeTemporaryFolder();
     const at = (name: string) => join(home, name);
     save(at('in/leeada_101_9001_clock.ts'), `${solution}}`);
@@ -73,8 +73,8 @@ describe('npm run grade', () => {
         ...more,
       ]);
     for (const input of ['list.csv', 'mine.csv', 'in/leeada_101_9001_clock.ts'])
-      expect(grade('--gradebook', at(input)).stderr).toMatch(/another\s+file/);
-    const { exitCode, stderr } = grade(
+      expect((await grade('--gradebook', at(input))).stderr).toMatch(/another\s+file/);
+    const { exitCode, stderr } = await grade(
       '--gradebook',
       at('up.csv'),
       '--assignment',
@@ -99,8 +99,8 @@ describe('npm run grade', () => {
     expect(exitCode).toBe(1);
   });
 
-  test('prints a row for each checkout in a folder and a column for each exercise', () => {
-    const { exitCode, stdout, stderr } = command(['grade', folder]);
+  test('prints a row for each checkout in a folder and a column for each exercise', async () => {
+    const { exitCode, stdout, stderr } = await command(['grade', folder]);
     const lines = stdout.split('\n');
     /** The cells of a row, which goes on in a second table. */
     const cellsOf = (name: string) =>
@@ -123,7 +123,7 @@ describe('npm run grade', () => {
     expect(exitCode).toBe(1);
   });
 
-  test('writes the result of Classroom 50, for the exercises that count', () => {
+  test('writes the result of Classroom 50, for the exercises that count', async () => {
     const env = {
       CLASSROOM: 'systems',
       ASSIGNMENT: 'clocks',
@@ -134,7 +134,7 @@ describe('npm run grade', () => {
       RELEASE_URL: 'its release',
     };
     const args = ['grade', '.', '--classroom50', '--only', '00', '01'];
-    expect(command(args, { standing: ada, env }).exitCode).toBe(0);
+    expect((await command(args, { standing: ada, env })).exitCode).toBe(0);
     expect(JSON.parse(readFileSync(join(ada, 'result.json'), 'utf8'))).toEqual({
       schema: 'classroom50/result/v1',
       classroom: 'systems',
@@ -156,40 +156,50 @@ describe('npm run grade', () => {
   });
 
   test('prints everything as JSON', () => {
-    const { exitCode, stdout } = command(['grade', '--from', bob, '--from', ada, '--json']);
+    const { exitCode, stdout } = spawnCommand(['grade', '--from', bob, '--from', ada, '--json']);
     const { checkouts } = JSON.parse(stdout) as { checkouts: readonly Grade[] };
     expect(checkouts.map(({ points }) => points)).toEqual([0, 100]);
     expect(checkouts[0]?.exercises[1]?.guarantees[0]?.story).toContain('cannot be read');
     expect(exitCode).toBe(0);
   });
 
-  test('still grades the others if one checkout is missing', () => {
-    const { exitCode, stdout } = command(['grade', '--from', 'nowhere', '--from', ada]);
+  test('still grades the others if one checkout is missing', async () => {
+    const { exitCode, stdout } = await command(['grade', '--from', 'nowhere', '--from', ada]);
     expect(stdout).toMatch(/ nowhere( +–)+ +withheld\n/);
     expect(stdout).toMatch(/ – +100( +–)+\n[^]*( +–)+ +100\/\d+\n/);
     expect(stdout).toMatch(/There is no folder .*nowhere\./);
     expect(exitCode).toBe(1);
   });
 
-  test('puts parts together, finds the same code in them, and writes a table', () => {
+  test('puts parts together, finds the same code in them, and writes a table', async () => {
     const own = solution.replace('tick(): Timestamp {', 'tick(): Timestamp { void 0;');
     const paths = [
       checkout(join('.class', '=eve'), own),
       checkout(join('.class', 'fay'), `// Mine!\n${own.replaceAll('  ', '\t')}`),
     ];
     const room = join(folder, '.class');
-    const parts = paths.map((_, i) => {
-      const { stdout } = command(['grade', room, '--part', `${i + 1}/2`, '--only', '01', '--json']);
-      writeFileSync(join(room, `${i}.json`), stdout);
-      return join(room, `${i}.json`);
-    });
-    expect(command(['grade', parts[0] as string])).toMatchObject({
+    const parts = paths.map((_, i) => join(room, `${i}.json`));
+    for (const [i, part] of parts.entries()) {
+      const { stdout } = await command([
+        'grade',
+        room,
+        '--part',
+        `${i + 1}/2`,
+        '--only',
+        '01',
+        '--json',
+      ]);
+      writeFileSync(part, stdout);
+    }
+    expect(await command(['grade', parts[0] as string])).toMatchObject({
       stdout: expect.stringMatching(/=eve +100/),
       stderr: expect.stringContaining('Part 2 of 2 is missing.'),
       exitCode: 1,
     });
     const csv = join(room, 'grades.csv');
-    expect(command(['grade', ...parts, '--csv', csv]).stdout).toContain(' 01: =eve = fay\n');
+    expect((await command(['grade', ...parts, '--csv', csv])).stdout).toContain(
+      ' 01: =eve = fay\n',
+    );
     expect(readFileSync(csv, 'utf8').split('\n').slice(1)).toEqual([
       `"'=eve","${paths[0]}",100,100,100,"01: the same as fay; 01: 1 of 1 longer steps have the solution's code","",""`,
       `"fay","${paths[1]}",100,100,100,"01: the same as =eve; 01: 1 of 1 longer steps have the solution's code","",""`,
@@ -197,14 +207,14 @@ describe('npm run grade', () => {
     ]);
   });
 
-  test('has a row for who was in the room and handed in nothing', () => {
+  test('has a row for who was in the room and handed in nothing', async () => {
     const room = join(folder, '.room');
     checkout(join('.room', 'p01'), solution);
     const people = [{ name: '李雷', folder: 'p01' }];
     const absent = [{ name: 'Cleo' }];
     writeFileSync(join(room, 'room.json'), JSON.stringify({ taught: [clock], people, absent }));
     const csv = join(room, 'grades.csv');
-    const { exitCode, stdout } = command(['grade', room, '--csv', csv, '--semicolons']);
+    const { exitCode, stdout } = await command(['grade', room, '--csv', csv, '--semicolons']);
     expect(stdout.split('\n').slice(1, 4)).toEqual([
       ' checkout   01    total',
       ' 李雷      100  100/100',
@@ -214,9 +224,9 @@ describe('npm run grade', () => {
     expect(exitCode).toBe(0);
   });
 
-  test('writes a JUnit report', () => {
+  test('writes a JUnit report', async () => {
     const junit = join(folder, 'report.xml');
-    const { exitCode } = command(['grade', '--from', ada, '--junit', junit]);
+    const { exitCode } = await command(['grade', '--from', ada, '--junit', junit]);
     expect(readFileSync(junit, 'utf8')).toMatch(
       /<testcase classname="01-lamport-clock" name="clock-condition"><\/testcase>/,
     );
@@ -229,8 +239,8 @@ describe('npm run grade', () => {
     ['results that are none', ['package.json'], /isn't what npm run grade prints/],
     ['a report of several', ['--from', ada, '--from', bob, '--junit', 'x'], /for one checkout/],
     ['a report that cannot be written', ['--junit', join('LICENSE', 'x')], /can't be written/],
-  ])('%s gets one sentence before anything runs', (_, args, sentence) => {
-    const { exitCode, stdout, stderr } = command(['grade', ...args]);
+  ])('%s gets one sentence before anything runs', async (_, args, sentence) => {
+    const { exitCode, stdout, stderr } = await command(['grade', ...args]);
     expect(stderr).toMatch(sentence);
     expect(stderr).toContain('Next: ');
     expect([exitCode, stdout]).toEqual([2, '']);

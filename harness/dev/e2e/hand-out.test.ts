@@ -11,7 +11,7 @@ import { gunzipSync } from 'node:zlib';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { git } from '../../base/git.js';
 import { ROOT } from '../../workspace/system/paths.js';
-import { command } from './command.ts';
+import { command, spawnCommand } from './command.ts';
 import { commit, copyCheckout, copyCompiled } from './copied-checkout.ts';
 import { deadLinksIn } from './dead-links.ts';
 import { makeTemporaryFolder } from '../../workspace/system/temporary-folder.ts';
@@ -30,17 +30,21 @@ function clone(from: string, to: string): void {
   symlinkSync(join(ROOT, 'node_modules'), join(to, 'node_modules'), 'junction');
 }
 
-function told(line: string, root = attendee, ...more: readonly string[]) {
-  const { exitCode, stdout, stderr } = command([...line.split(' '), ...more], { root });
+/** These commands load an attempt themselves, or print without going through the invocation. */
+const NEEDS_PROCESS = /^(lab|live|update|verify)\b/;
+
+async function told(line: string, root = attendee, ...more: readonly string[]) {
+  const run = NEEDS_PROCESS.test(line) ? spawnCommand : command;
+  const { exitCode, stdout, stderr } = await run([...line.split(' '), ...more], { root });
   return { exitCode, said: (stdout + stderr).replaceAll(/\s+/g, ' ').trim() };
 }
 
-beforeAll(() => {
+beforeAll(async () => {
   // An instructor may have committed an answer.
   writeFileSync(join(instructor.root, attempt), instructor.read(solution));
   writeFileSync(join(instructor.root, OWN_PAGE), '[Slips](../.github/CHECKS.md#slips)\n');
   commit(instructor.root);
-  instructor.told('update', '--hand-out', handOut);
+  await instructor.told('update', '--hand-out', handOut);
   clone(handOut, attendee);
   copyCompiled(attendee);
   writeFileSync(join(attendee, attempt), wrong);
@@ -95,8 +99,8 @@ test.each([
   'verify',
   'test 01 --from solutions',
   'lab 07 --from solutions',
-])('%s says that it needs the solutions', (line) => {
-  const { exitCode, said } = told(line);
+])('%s says that it needs the solutions', async (line) => {
+  const { exitCode, said } = await told(line);
   expect(said).toMatch(
     /^This needs the solutions, and this kata came without them. Next: npm [\w ]+$/,
   );
@@ -120,14 +124,15 @@ test.each([
   ['grade --only 01', /here 0 unsafe 0\/100/],
   ['reset 01', /is the stub again/],
   ['restore 01', /01-lamport-clock/],
-])('%s works', (line, expected) => {
-  const { said } = told(line);
+])('%s works', async (line, expected) => {
+  const { said } = await told(line);
   expect(said).toMatch(expected);
   expect(said).not.toMatch(MISSING);
 });
 
-test('playground works, and its page has the stub instead of the attempt', () => {
-  const { exitCode, said } = told('playground');
+test('playground works, and its page has the stub instead of the attempt', async () => {
+  const { exitCode, stdout, stderr } = spawnCommand(['playground'], { root: attendee });
+  const said = (stdout + stderr).replaceAll(/\s+/g, ' ');
   expect(said).toMatch(/playground\.html/);
   expect(said).not.toMatch(MISSING);
   expect(exitCode).toBe(0);
@@ -138,49 +143,51 @@ test('playground works, and its page has the stub instead of the attempt', () =>
   expect(JSON.parse(data).stub[1]).toBe(stub);
 });
 
-test('grade compares people with each other', () => {
-  const { said } = told('grade', attendee, instructor.root, instructor.root, '--only', '01');
+test('grade compares people with each other', async () => {
+  const { said } = await told('grade', attendee, instructor.root, instructor.root, '--only', '01');
   expect(said).toMatch(/ 01: .* = /);
 });
 
-test('an update brings what the instructor hands out next, and no solution', () => {
+test('an update brings what the instructor hands out next, and no solution', async () => {
   for (const file of ['README.md', solution])
     appendFileSync(join(instructor.root, file), '// New.\n');
   commit(instructor.root);
-  expect(instructor.told('update', '--hand-out', handOut).exitCode).toBe(0);
-  expect(told('update').said).toContain('You have the new kata now.');
+  expect((await instructor.told('update', '--hand-out', handOut)).exitCode).toBe(0);
+  expect((await told('update')).said).toContain('You have the new kata now.');
   expect(readFileSync(join(attendee, 'README.md'), 'utf8')).toContain('// New.');
   appendFileSync(join(instructor.root, 'README.md'), '// Not handed out.\n');
   commit(instructor.root);
-  expect(told('update', attendee, instructor.root).said).toContain('You have the new kata now.');
+  expect((await told('update', attendee, instructor.root)).said).toContain(
+    'You have the new kata now.',
+  );
   expect(readFileSync(join(attendee, 'README.md'), 'utf8')).toContain('// Not handed out.');
   expect(git(attendee, ['rev-list', '--all', '--objects'])).not.toMatch(/ (solutions|slides)\//);
   expect(existsSync(join(attendee, 'solutions'))).toBe(false);
 });
 
-test("an update doesn't bring back solutions that were deleted", () => {
+test("an update doesn't bring back solutions that were deleted", async () => {
   const fork = join(folder, 'fork');
   clone(instructor.root, fork);
   rmSync(join(fork, 'solutions'), { recursive: true });
   commit(fork);
   appendFileSync(join(instructor.root, solution), '// Newer.\n');
   commit(instructor.root);
-  expect(told('update', fork).said).toContain('You have the new kata now.');
+  expect((await told('update', fork)).said).toContain('You have the new kata now.');
   expect(existsSync(join(fork, 'solutions'))).toBe(false);
   expect(git(fork, ['ls-files', 'solutions'])).toBe('');
 });
 
-test('no link leads to a brief that the course lacks', () => {
+test('no link leads to a brief that the course lacks', async () => {
   writeFileSync(join(instructor.root, 'exercises/course.txt'), '05\n20\n');
   const small = join(folder, 'small');
-  expect(instructor.told('update', '--hand-out', small).exitCode).toBe(0);
+  expect((await instructor.told('update', '--hand-out', small)).exitCode).toBe(0);
   expect(existsSync(join(small, attempt))).toBe(false);
   expect(deadLinksIn(small)).toEqual([]);
 });
 
-test("a folder with other files isn't touched", () => {
+test("a folder with other files isn't touched", async () => {
   for (const other of [folder, instructor.root, join(handOut, 'README.md')])
-    expect(instructor.told('update', '--hand-out', other).said).toMatch(
+    expect((await instructor.told('update', '--hand-out', other)).said).toMatch(
       /has other files, so nothing was done/,
     );
 });

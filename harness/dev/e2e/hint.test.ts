@@ -15,34 +15,38 @@ beforeEach(() => rmSync(memory, { recursive: true, force: true }));
 afterAll(() => checkout.remove());
 
 describe('npm run hint', () => {
-  test('shows one hint at a time, from a nudge to pseudo-code, and then the diff', () => {
-    expect(told('hint', '01').said).toMatch(/own-events Nudge, hint 1 of 3 What is the time/);
-    expect(told('hint', '01').said).toMatch(/own-events Idea, hint 2 of 3 .*IR1/);
+  test('shows one hint at a time, from a nudge to pseudo-code, and then the diff', async () => {
+    expect((await told('hint', '01')).said).toMatch(
+      /own-events Nudge, hint 1 of 3 What is the time/,
+    );
+    expect(checkout.spawned(['hint', '01']).said).toMatch(/own-events Idea, hint 2 of 3 .*IR1/);
     const last = /own-events Pseudo-code, hint 3 of 3 tick: .*npm run diff 01/;
-    expect(told('hint', '01').said).toMatch(last);
-    expect(told('hint', '01').said).toMatch(last);
+    expect((await told('hint', '01')).said).toMatch(last);
+    expect((await told('hint', '01')).said).toMatch(last);
     expect(readFileSync(memory, 'utf8')).toBe('01-lamport-clock own-events 3\n');
   });
 
-  test('offers the lesson of a known mistake if the code fails in the same way', () => {
+  test('offers the lesson of a known mistake if the code fails in the same way', async () => {
     const source = solution.replace('Math.max(this.time, remote.time) + 1', 'remote.time + 1');
     writeFileSync(stub, source);
     const lesson = 'Code that fails like this often takes the time in the message, plus one.';
     // A nudge doesn't give the answer away.
-    expect(told('hint', '01').said).not.toContain(lesson);
-    const { exitCode, said } = told('hint', '01');
+    expect((await told('hint', '01')).said).not.toContain(lesson);
+    const { exitCode, said } = await told('hint', '01');
     expect(said).toContain(lesson);
     expect(exitCode).toBe(0);
   });
 
-  test('says that nothing fails, and what to do next', () => {
+  test('says that nothing fails, and what to do next', async () => {
     writeFileSync(stub, solution);
-    expect(told('hint', '01').said).toMatch(/Everything in 01-.* is green.*Next: npm start/);
+    expect((await told('hint', '01')).said).toMatch(
+      /Everything in 01-.* is green.*Next: npm start/,
+    );
   });
 
-  test("names the place in a file that doesn't load, and doesn't use up a hint", () => {
+  test("names the place in a file that doesn't load, and doesn't use up a hint", async () => {
     writeFileSync(stub, solution.replace('tick(): Timestamp {', 'tick(: Timestamp {'));
-    expect(told('hint', '01').said).toMatch(
+    expect((await told('hint', '01')).said).toMatch(
       /lamport-clock.ts:\d+.*Fix this first.*Next: npm test 01/,
     );
     expect(() => readFileSync(memory)).toThrow();
@@ -52,8 +56,8 @@ describe('npm run hint', () => {
     ['a mistyped exercise', ['hint', 'lampert'], /There is no exercise 'lampert'.*Next: /],
     ['a mistyped guarantee', ['hint', '01', '--only', 'x'], /no hints for 'x' in 01-.*Next: /],
     ['a mistyped option', ['hint', '01', '--onl'], /unknown option '--onl'.*Next: /],
-  ])('%s gets one sentence', (_, args, sentence) => {
-    const { exitCode, stdout, said } = told(...args);
+  ])('%s gets one sentence', async (_, args, sentence) => {
+    const { exitCode, stdout, said } = await told(...args);
     expect(said).toMatch(sentence);
     expect([exitCode, stdout]).toEqual([2, '']);
   });
@@ -61,9 +65,9 @@ describe('npm run hint', () => {
   test.each([
     ['is corrupt', () => writeFileSync(memory, '\u0000\u0001\n01-lamport-clock own-events x\n')],
     ['cannot be written', () => mkdirSync(memory, { recursive: true })],
-  ])('begins with the first hint where its memory %s', (_, spoil) => {
+  ])('begins with the first hint where its memory %s', async (_, spoil) => {
     spoil();
-    const { exitCode, said } = told('hint', '01', '--only', 'own-events');
+    const { exitCode, said } = await told('hint', '01', '--only', 'own-events');
     expect(said).toMatch(/own-events Nudge, hint 1 of 3/);
     expect(exitCode).toBe(0);
   });
@@ -75,12 +79,14 @@ test('hints fit the screen', () => {
       expect(Math.max(...lines.map((line) => line.length))).toBeLessThanOrEqual(77);
 });
 
-test('the hints are about the mistake, also if another guarantee shows it first', () => {
+test('the hints are about the mistake, also if another guarantee shows it first', async () => {
   const log = '11-replicated-log/replicated-log.ts';
   const code = checkout
     .read('solutions', log)
     .replace('Math.min(leaderCommit, matchIndex)', 'leaderCommit');
   writeFileSync(join(checkout.root, 'exercises', log), code);
-  expect(told('test', '11').said).toMatch(/✗ late-messages A message.* set commitIndex to \d/);
-  expect(told('hint', '11').said).toMatch(/^ committed Nudge/);
+  expect((await told('test', '11')).said).toMatch(
+    /✗ late-messages A message.* set commitIndex to \d/,
+  );
+  expect((await told('hint', '11')).said).toMatch(/^ committed Nudge/);
 });

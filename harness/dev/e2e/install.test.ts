@@ -13,7 +13,7 @@ afterAll(() => checkout.remove());
 
 test("a command first installs missing packages, and says why if it can't", () => {
   rmSync(join(checkout.root, 'node_modules'));
-  const { exitCode, stdout, said } = checkout.ran(['start'], {
+  const { exitCode, stdout, said } = checkout.spawned(['start'], {
     // Nobody listens there.
     npm_config_registry: 'http://127.0.0.1:9',
     npm_config_cache: join(checkout.root, 'empty cache'),

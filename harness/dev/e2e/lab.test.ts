@@ -27,7 +27,7 @@ function attempt(name: string, ...edits: readonly (readonly [from: string, to: s
 }
 
 function lab(from: string, runs: number) {
-  return checkout.told('lab', '07', '--from', from, '--runs', String(runs));
+  return checkout.spawned(['lab', '07', '--from', from, '--runs', String(runs)]);
 }
 
 /** Three runs of each job with the solution, in this thread. */
@@ -93,7 +93,7 @@ describe('npm run lab', () => {
     const own = (name: string) => join(checkout.root, 'exercises', '02-quorum-reads', name);
     const measured = (pips: number) => {
       writeFileSync(own('pips.ts'), `export const pips: number = ${pips};`);
-      expect(checkout.told('lab', '02', '--from', 'solutions').stderr).toBe('');
+      expect(checkout.spawned(['lab', '02', '--from', 'solutions']).stderr).toBe('');
       return checkout.read('.kata', 'lab-02.csv').trim().split('\n').at(-1);
     };
     writeFileSync(own('checks/title.ts'), "export const title = 'Mine';");
@@ -102,16 +102,18 @@ describe('npm run lab', () => {
     expect(measured(1)).toBe('"one",1,0,1,"lab.ts","b","nobody","\'Mine\'"');
     expect(measured(22)).toMatch(/^"one",1,0,22,/);
     writeFileSync(own('lab.ts'), OWN_LAB.replace('() => sample', '() => sample.no.such'));
-    expect(checkout.told('lab', '02', '--from', 'solutions').said).toMatch(/\/lab\.ts:12:\d+\)/);
+    expect(checkout.spawned(['lab', '02', '--from', 'solutions']).said).toMatch(
+      /\/lab\.ts:12:\d+\)/,
+    );
   });
 
   test('says so if an exercise has none', () => {
-    const { exitCode, said } = checkout.told('lab', '01');
+    const { exitCode, said } = checkout.spawned(['lab', '01']);
     expect(said).toMatch(
       /^01-lamport-clock has no lab\. There are: 07-election-stall-lab.* Next: npm run lab $/,
     );
     expect(exitCode).toBe(2);
-    expect(checkout.told('lab').said).toContain(' npm run lab 07 Election stall lab ');
+    expect(checkout.spawned(['lab']).said).toContain(' npm run lab 07 Election stall lab ');
   });
 });
 

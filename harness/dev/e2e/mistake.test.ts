@@ -11,7 +11,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { applyMistake } from '../../engine/guarantee/under-test/mistakes.ts';
 import { findExercise } from '../../workspace/exercises/catalog.ts';
-import { command } from './command.ts';
+import { spawnCommand } from './command.ts';
 import { copyCheckout, type CheckoutResult } from './copied-checkout.ts';
 import { findMistake, knownMistakes, typeable } from '../../workspace/exercises/known-mistakes.ts';
 
@@ -28,7 +28,7 @@ afterAll(() => checkout.remove());
 
 describe('npm run mistake NN', () => {
   test('lists the mistakes of an exercise, the classics first', async () => {
-    const { exitCode, stdout } = command(['mistake', '05']);
+    const { exitCode, stdout } = spawnCommand(['mistake', '05']);
     expect(stdout).toMatch(
       /^\n The classics\n {3}late-accept {9}does not raise its promise when it accepts\n {3}value-trap {10}takes the most common value\n\n The others\n {3}promise {13}promises whatever is asked\n/,
     );
@@ -47,10 +47,10 @@ describe('npm run mistake NN words', () => {
   const remembered = { 'last-failure.json': '{}\n', hints: '01-lamport-clock own-events 2\n' };
   let shown: CheckoutResult;
   let left: readonly string[];
-  beforeAll(() => {
+  beforeAll(async () => {
     mkdirSync(join(kata, 'mistake', '05-single-value-paxos'), { recursive: true });
     for (const [name, text] of Object.entries(remembered)) writeFileSync(join(kata, name), text);
-    shown = told(...addsNothing);
+    shown = await told(...addsNothing);
     left = readdirSync(kata);
   });
 
@@ -77,7 +77,7 @@ describe('npm run mistake NN words', () => {
       applyMistake(solution, { edit }),
     );
     const page = ['trace', '01', '--from', '.kata/mistake', '--only', 'clock-condition'];
-    expect(told(...page).said).toMatch(/events of clock-condition, violated/);
+    expect((await told(...page)).said).toMatch(/events of clock-condition, violated/);
   });
 
   test('remembers nothing, and changes no attempt', () => {
@@ -87,8 +87,8 @@ describe('npm run mistake NN words', () => {
     expect(checkout.read('exercises', clock)).toBe(stub);
   });
 
-  test('with --plain tells it in sentences, in ASCII', () => {
-    const { exitCode, stdout } = told(...addsNothing, '--plain');
+  test('with --plain tells it in sentences, in ASCII', async () => {
+    const { exitCode, stdout } = await told(...addsNothing, '--plain');
     expect(stdout).toMatch(/ x clock-condition [^]*Look here: /);
     // oxlint-disable-next-line no-control-regex
     expect(stdout).not.toMatch(/[^\0-\x7f]/);
@@ -96,9 +96,9 @@ describe('npm run mistake NN words', () => {
   });
 });
 
-test('npm run mistake NN words -- --tell says what is wrong, and leaves the folder alone', () => {
+test('npm run mistake NN words -- --tell says what is wrong, and leaves the folder alone', async () => {
   rmSync(join(kata, 'mistake'), { recursive: true, force: true });
-  const { exitCode, stdout } = told(...addsNothing, '--tell');
+  const { exitCode, stdout } = await told(...addsNothing, '--tell');
   expect(stdout).toMatch(
     /^\n--- solution\n\+\+\+ takes the later of the two times, and adds nothing\n@@/,
   );
@@ -153,42 +153,50 @@ describe('bad input gets one clear sentence and the next command', () => {
       ['mistake', '01', '--tell'],
       /Add words.*Next: npm run mistake 01/,
     ],
-  ])('%s', (_, args, sentence) => {
-    const { exitCode, stdout, said } = told(...args);
+  ])('%s', async (_, args, sentence) => {
+    const { exitCode, stdout, said } = await told(...args);
     expect(said).toMatch(sentence);
     expect([exitCode, stdout]).toEqual([2, '']);
   });
 
-  test('a .kata that cannot be written', () => {
+  test('a .kata that cannot be written', async () => {
     renameSync(kata, `${kata} aside`);
     writeFileSync(kata, '');
-    const { exitCode, stdout, said } = told(...addsNothing);
+    const { exitCode, stdout, said } = await told(...addsNothing);
     rmSync(kata);
     renameSync(`${kata} aside`, kata);
     expect(said).toMatch(/lamport-clock.ts can't be written: .*Next: npm run doctor/);
     expect([exitCode, stdout]).toEqual([2, '']);
   });
 
-  test('a solution that somebody has changed', () => {
+  test('a solution that somebody has changed', async () => {
     writeFileSync(join(checkout.root, 'solutions', clock), stub);
-    const { exitCode, stdout, said } = told(...addsNothing);
+    const { exitCode, stdout, said } = await told(...addsNothing);
     writeFileSync(join(checkout.root, 'solutions', clock), solution);
     expect(said).toMatch(/doesn't fit solutions.* \(.*\)\. Next: git checkout -- solutions/);
     expect([exitCode, stdout]).toEqual([2, '']);
   });
 });
 
-test("exits with 1 if the tests don't catch the mistake", () => {
+test("exits with 1 if the tests don't catch the mistake", async () => {
   const file = join(checkout.root, 'solutions/01-lamport-clock/mistakes.ts');
   writeFileSync(file, mistakes.replace("breaks: 'clock-condition'", "breaks: 'own-events'"));
-  const { exitCode, said } = told('mistake', '01', 'stamps', 'its', 'work');
+  const { exitCode, said } = await told('mistake', '01', 'stamps', 'its', 'work');
   expect(said).toMatch(/own-events doesn't catch the mistake 'stamps its work.*Next: /);
   expect(exitCode).toBe(1);
 });
 
-test('deck 03 says how many random runs it takes to notice a missing write-back', () => {
-  told('mistake', '03', 'does', 'not', 'write', 'back');
-  const { said } = told('test', '03', 'linearizable', '--from', '.kata/mistake', '--runs', '2000');
+test('deck 03 says how many random runs it takes to notice a missing write-back', async () => {
+  await told('mistake', '03', 'does', 'not', 'write', 'back');
+  const { said } = await told(
+    'test',
+    '03',
+    'linearizable',
+    '--from',
+    '.kata/mistake',
+    '--runs',
+    '2000',
+  );
   const [, runs] = /violated after (\d+) random/.exec(said) ?? [];
   const deck = checkout.read('slides/03-linearizable-register.md');
   expect(deck).toContain(`**${Number(runs).toLocaleString('en')} random runs**`);

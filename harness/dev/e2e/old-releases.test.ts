@@ -29,12 +29,17 @@ describe.each(['token', 'lastFailure'] as const)('the stored %s', (what) => {
 
   test.each(distinctReleases((commit) => storedBy(commit, what), RELEASES))(
     'of $commit shows the failure again',
-    ({ commit }) => {
+    async ({ commit }) => {
       const args = what === 'token' ? ['--token', storedBy(commit, 'token')] : [];
       save(join(checkout.root, quorum.folder, quorum.file), wrong);
       save(join(checkout.root, '.kata/last-failure.json'), storedBy(commit, 'lastFailure'));
       // With an address for its link, it builds no page.
-      const { said, exitCode } = checkout.told('replay', ...args, '--page', 'file:///kata.html');
+      const { said, exitCode } = await checkout.told(
+        'replay',
+        ...args,
+        '--page',
+        'file:///kata.html',
+      );
       expect(said).toMatch(/✗ true-outcome .* votes as a majority/);
       const { failing } =
         what === 'token' ? failureFrom(args[1]!) : JSON.parse(storedBy(commit, 'lastFailure'));

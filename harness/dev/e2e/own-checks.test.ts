@@ -35,8 +35,10 @@ function addToGiven(...lines: readonly string[]): void {
 }
 
 /** The verdict, the points and the story of each guarantee, by its id. */
-function judged(...args: readonly string[]): Record<string, string> {
-  const [{ guarantees }] = JSON.parse(kata.told('test', '01', ...args, '--json').stdout).exercises;
+async function judged(...args: readonly string[]): Promise<Record<string, string>> {
+  const [{ guarantees }] = JSON.parse(
+    (await kata.told('test', '01', ...args, '--json')).stdout,
+  ).exercises;
   return Object.fromEntries(
     guarantees.map(({ id, verdict, of, story }: Record<string, string>) => [
       id,
@@ -68,29 +70,31 @@ const CHECKS: readonly (readonly [code: string, result: RegExp])[] = [
   ['Math.random()', /^error.*The check called Math\.random/],
 ];
 
-test('an assertion works or is refused, and a failure has its line', () => {
+test('an assertion works or is refused, and a failure has its line', async () => {
   addToGiven(
     ...CHECKS.map(([code], i) => `h.example('check-${i}', 'Mine.', { points: 5 }, () => ${code});`),
     "import strict from 'node:assert/strict'; import { readFileSync } from 'node:fs'; import fast from 'fast-check';",
   );
-  const all = judged();
+  const all = await judged();
   for (const [i, [code, result]] of CHECKS.entries()) {
     expect(all[`check-${i}`], code).toMatch(result);
     expect(all[`check-${i}`], code).toMatch(
       new RegExp(`^holds|at ${FOLDER}/lamport-clock.test.ts:${i + 2}\\b`),
     );
   }
-  expect(kata.told('grade', '.', '--only', '01').said).toContain(`110/${100 + 5 * CHECKS.length}`);
+  expect((await kata.told('grade', '.', '--only', '01')).said).toContain(
+    `110/${100 + 5 * CHECKS.length}`,
+  );
 });
 
 test.for([
   ['example.only', 'lamport-clock.test.ts'],
   ['safety.skip', 'lamport-clock.test.ts'],
   ['exhaustive.only', 'mine.test.ts'],
-] as const)('%s in %s names the command that picks a guarantee', ([call, file]) => {
+] as const)('%s in %s names the command that picks a guarantee', async ([call, file]) => {
   addToGiven();
   write(file, `h.${call}('picked', 'Mine.', {}, () => {});`);
-  const { said, exitCode } = kata.told('test', '01');
+  const { said, exitCode } = await kata.told('test', '01');
   expect(said).toContain('you want to run: npm test 01 picked');
   expect(said).toContain(`${file}:2`);
   expect(exitCode).not.toBe(0);
@@ -112,7 +116,7 @@ describe('in the given file and in one of their own', () => {
   ];
   let all: Record<string, string>;
 
-  beforeAll(() => {
+  beforeAll(async () => {
     create('lamport-clock.test.ts', ...doubtful('given'), NO_CRASH, given);
     const removeMine = create(
       'mine.test.ts',
@@ -121,21 +125,21 @@ describe('in the given file and in one of their own', () => {
       "import fc from 'fast-check'; it('small', () => fc.assert(fc.property(fc.nat(), (n) => {",
       'expect(n).toBeLessThan(7); })));',
     );
-    all = judged();
+    all = await judged();
     return removeMine;
   });
 
   test.each([
     ['lamport-clock.test.ts', 'given'],
     ['mine.test.ts', 'own'],
-  ])("an invariant's doubtful result has its line in %s", (file, owner) => {
+  ])("an invariant's doubtful result has its line in %s", async (file, owner) => {
     const [falsy, number, object] = ['falsy', 'number', 'object'].map(
       (id) => all[`${owner}-${id}`],
     );
     expect(falsy).toMatch(/^holds/);
     expect(number).toMatch(new RegExp(`^error.*returned 7.*at ${FOLDER}/${file}:3`));
     expect(object).toMatch(new RegExp(`^error.*eventually returned.*at ${FOLDER}/${file}:4`));
-    expect(kata.told('test', '01', `${owner}-falsy`).said).toMatch(
+    expect((await kata.told('test', '01', `${owner}-falsy`)).said).toMatch(
       new RegExp(`Warning: .*returned false.* See ${FOLDER}/${file}:2`),
     );
   });
@@ -154,16 +158,16 @@ describe('in the given file and in one of their own', () => {
   });
 });
 
-test('trace and hint are about an own guarantee, if only that fails', () => {
+test('trace and hint are about an own guarantee, if only that fails', async () => {
   addToGiven();
   write('mine.test.ts', NO_CRASH);
-  expect(kata.told('trace', '01').said).toContain('of no-crash, violated');
-  expect(kata.told('hint', '01').said).toContain("That's your own test");
+  expect((await kata.told('trace', '01')).said).toContain('of no-crash, violated');
+  expect((await kata.told('hint', '01')).said).toContain("That's your own test");
 });
 
 const fails = (id: string) => `h.example('${id}', 'Mine.', {}, () => h.violated('It broke.'));`;
 
-test('a guarantee runs once, wherever it stands', () => {
+test('a guarantee runs once, wherever it stands', async () => {
   addToGiven(
     `describe('a', () => { it('passes', () => {}); describe('b', () => { ${fails('grouped')} }); });`,
     `describe.each([1])('c', () => { ${fails('each')} });`,
@@ -178,7 +182,7 @@ test('a guarantee runs once, wherever it stands', () => {
   write('more/deep.spec.ts', fails('deep'));
   write('checks/forgotten.ts', fails('forgotten'));
   write('empty.test.ts');
-  const all = judged();
+  const all = await judged();
   const red = Object.entries(all).filter(([, result]) => !result.startsWith('holds'));
   expect(red.map(([id, result]) => `${id} ${result.split(' ', 2).join(' ')}`)).toEqual([
     'grouped violated 10',
@@ -189,38 +193,42 @@ test('a guarantee runs once, wherever it stands', () => {
     'deep violated 0',
   ]);
   expect(Object.keys(all)).not.toContain('own-events:2');
-  expect(kata.told('grade', '.', '--only', '01').said).toMatch(/deep\.spec\.ts don't run here/);
+  expect((await kata.told('grade', '.', '--only', '01')).said).toMatch(
+    /deep\.spec\.ts don't run here/,
+  );
 });
 
-test('a guarantee in a subfolder can be picked', () => {
+test('a guarantee in a subfolder can be picked', async () => {
   addToGiven();
   write('more/deep.spec.ts', fails('other'), fails('deep'));
-  expect(Object.keys(judged('deep'))).toEqual(['deep']);
+  expect(Object.keys(await judged('deep'))).toEqual(['deep']);
 });
 
-test("the screen names a file without tests, and points that don't count", () => {
+test("the screen names a file without tests, and points that don't count", async () => {
   addToGiven(`describe.each([1])('c', () => { ${fails('each')} });`);
   write('empty.test.ts');
-  expect(kata.told('test', '01').said).toContain(
+  expect((await kata.told('test', '01')).said).toContain(
     "empty.test.ts has no test, so it checks nothing. The points of each don't count",
   );
 });
 
-test.each(['./helper.ts', '../shared/helper.ts'])('an edit to %s takes effect', (path) => {
-  const judgedWith = (code: string) => {
+test.each(['./helper.ts', '../shared/helper.ts'])('an edit to %s takes effect', async (path) => {
+  const judgedWith = async (code: string) => {
     write(path, code);
     // Any change in shared/ would compile the harness again, although a helper is bundled with the tests.
     if (path.includes('shared')) copyCompiled(kata.root);
-    return judged('edited')['edited'];
+    return (await judged('edited'))['edited'];
   };
   addToGiven(`import '${path}';`);
-  expect(judgedWith("mine('edited', () => {});")).toMatch(/^holds 5/);
+  expect(await judgedWith("mine('edited', () => {});")).toMatch(/^holds 5/);
   expect(
-    judgedWith("h.example('edited', 'Mine.', { points: 7 }, () => h.violated('It broke.'));"),
+    await judgedWith("h.example('edited', 'Mine.', { points: 7 }, () => h.violated('It broke.'));"),
   ).toMatch(/^violated 7/);
 });
 
-test('tests that throw while they load are blamed, with their line', () => {
+test('tests that throw while they load are blamed, with their line', async () => {
   addToGiven("exampel('mine');");
-  expect(judged()['own-events']).toMatch(/The check threw ReferenceError.*clock\.test\.ts:2\b/);
+  expect((await judged())['own-events']).toMatch(
+    /The check threw ReferenceError.*clock\.test\.ts:2\b/,
+  );
 });

@@ -41,8 +41,8 @@ test('green', green);
 test('red', red);
 `;
 
-test('a project that installs the packed kata gets a library with types and a viewer, and no other package', () => {
-  const project = projectWithLibrary();
+test('a project that installs the packed kata gets a library with types and a viewer, and no other package', async () => {
+  const project = await projectWithLibrary();
   onTestFinished(() => remove(project.root));
   project.write({ 'bank.ts': PROTOCOL, 'bank.test.js': TESTS });
 

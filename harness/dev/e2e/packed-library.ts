@@ -12,12 +12,12 @@ import { Folder } from './small-kata.ts';
 export const NAME = 'patterns-of-distributed-systems-kata';
 
 /** For tests: a project outside the checkout that has installed the packed kata. */
-export function projectWithLibrary(): Folder {
+export async function projectWithLibrary(): Promise<Folder> {
   const project = emptyProject();
   const checkout = copyCheckout({ git: true });
   const kata = new Folder(checkout.root);
   project.write({ 'kata.tgz': kata.read(kata.run('npm', ['pack', '--silent'])) });
-  checkout.remove();
+  await checkout.remove();
   project.run('npm', ['install', '--save-dev', './kata.tgz', '--cache=cache']);
   return project;
 }

@@ -72,20 +72,20 @@ test.each([file, 'first try.ts'])("--from takes old/%s in an exercise's folder",
   expect(readFileSync(join(folder, id, file), 'utf8')).toBe(wrong);
 });
 
-test("a path to somebody's file tests that file, and the next commands name it, also with --plain", () => {
+test("a path to somebody's file tests that file, and the next commands name it, also with --plain", async () => {
   const args = ['test', 'Zoë\\lamport-clock (1).ts', 'clock-condition', '--plain'];
-  const { stdout } = command(args, { standing });
+  const { stdout } = await command(args, { standing });
   expect(stdout).toContain(
     ' Again: npm test 01 clock-condition -- --from "Zoë/lamport-clock (1).ts"\n',
   );
 });
 
-test("--from says which exercises are missing, unless it names one exercise's folder", () => {
+test("--from says which exercises are missing, unless it names one exercise's folder", async () => {
   const tested = (from: string) => command(['test', '--from', from], { standing });
-  const { stdout, exitCode } = tested("Zoë's kata");
+  const { stdout, exitCode } = await tested("Zoë's kata");
   expect(stdout).toMatch(/100 of 100[^]*has only 1 of the \d+ exercises. Missing[^]*00,\s02,/);
   expect(exitCode).toBe(0);
-  expect(tested(join(theirs, id)).stdout).toMatch(/^\n 01 [^]*Next: npm start\n$/);
+  expect((await tested(join(theirs, id))).stdout).toMatch(/^\n 01 [^]*Next: npm start\n$/);
 });
 
 test.each([
@@ -103,11 +103,11 @@ test.each([
 
 test.each(['exercises/outages/chatgpt', 'exercises/chatgpt'])(
   '--from a checkout tests the outage in its %s',
-  (folder) => {
+  async (folder) => {
     const checkout = mkdtempSync(join(standing, 'checkout '));
     for (const each of [folder, `exercises/${id}`])
       mkdirSync(join(checkout, each), { recursive: true });
     writeFileSync(join(checkout, folder, 'chatgpt.ts'), solutionOf(findExercise('chatgpt')));
-    expect(command(['test', 'chatgpt', '--from', checkout]).exitCode).toBe(0);
+    expect((await command(['test', 'chatgpt', '--from', checkout])).exitCode).toBe(0);
   },
 );

@@ -30,32 +30,38 @@ test("npm's two dashes are in quotes on Windows, and only there", () => {
 });
 
 describe('--plain', () => {
-  test('tells the story in sentences, in ASCII', () => {
-    const { stdout } = command([...test01, '--plain']);
+  test('tells the story in sentences, in ASCII', async () => {
+    const { stdout } = await command([...test01, '--plain']);
     expect(stdout).toContain('\n   Look here: at 30 ms byzantium says "reads, C = 3".\n');
     expect(stdout).toContain(' x  letters-move-clocks  0/20   violated\n');
     expect(stdout).not.toMatch(BEYOND_ASCII);
     expect(stdout).not.toContain('\u001b[');
   });
 
-  test('works without the two dashes, too, and prints no colours', () => {
-    const { stdout } = command(['doctor'], {
+  test('works without the two dashes, too, and prints no colours', async () => {
+    const { stdout } = await command(['doctor'], {
       env: { npm_config_plain: 'true', NO_COLOR: '', FORCE_COLOR: '1' },
     });
     expect(stdout).not.toMatch(BEYOND_ASCII);
     expect(stdout).not.toContain('\u001b[');
   });
 
-  test('leaves JSON alone', () => {
-    const { stdout } = command([...test01, '--plain', '--json', '--only', 'letters-move-clocks']);
+  test('leaves JSON alone', async () => {
+    const { stdout } = await command([
+      ...test01,
+      '--plain',
+      '--json',
+      '--only',
+      'letters-move-clocks',
+    ]);
     const { exercises } = JSON.parse(stdout) as {
       exercises: readonly { guarantees: readonly { story: string }[] }[];
     };
     expect(exercises[0]?.guarantees[0]?.story).toContain('“reads, C = 3”');
   });
 
-  test('without it, a pipe gets the picture, too', () => {
-    expect(command([...test01, '--only', 'letters-move-clocks']).stdout).toContain('│');
+  test('without it, a pipe gets the picture, too', async () => {
+    expect((await command([...test01, '--only', 'letters-move-clocks'])).stdout).toContain('│');
   });
 });
 

@@ -23,14 +23,14 @@ const grade = (...args: readonly string[]) => kata.told('grade', 'class', '--onl
 
 let results: Results;
 
-beforeAll(() => {
+beforeAll(async () => {
   write(PRIVATE, EXAMPLE);
-  results = JSON.parse(grade('--json', '--feedback', 'pages').stdout);
+  results = JSON.parse((await grade('--json', '--feedback', 'pages')).stdout);
   for (const each of results.checkouts)
     write(`${each.name}.json`, JSON.stringify({ checkouts: [each] }));
 });
 
-test("the manual's private guarantee counts, and feedback shows its counterexample only if asked", () => {
+test("the manual's private guarantee counts, and feedback shows its counterexample only if asked", async () => {
   write(PRIVATE, EXAMPLE);
   expect(results.checkouts).toMatchObject([
     { points: 120, of: 120 },
@@ -41,16 +41,17 @@ test("the manual's private guarantee counts, and feedback shows its counterexamp
   expect(kata.read('pages/bob.html')).not.toMatch(/thousands|majority of 5000/);
   write('mine.csv', 'bob,00,110,Nearly.');
   const options = ['--feedback', 'pages', '--show-private', '--corrections', 'mine.csv'];
-  expect(grade('--part', '2/3', ...options).said).toContain('110/120');
+  expect((await grade('--part', '2/3', ...options)).said).toContain('110/120');
   expect(kata.read('pages/bob.html')).toContain('majority of 5000');
   expect(
-    kata.told('test', '00', 'large-clusters', '--from', 'class/bob/majority-quorum.ts').said,
+    (await kata.told('test', '00', 'large-clusters', '--from', 'class/bob/majority-quorum.ts'))
+      .said,
   ).toContain('private.test.ts:6');
 });
 
 test.each([false, true])(
   'each format has the private counterexample only if asked: %s',
-  (isAsked) => {
+  async (isAsked) => {
     write(PRIVATE, EXAMPLE);
     const variables =
       'CLASSROOM ASSIGNMENT ASSIGNMENT_TYPE OWNER SUBMISSION_TAG COMMIT_URL RELEASE_URL';
@@ -64,7 +65,7 @@ test.each([false, true])(
       ({ option, file }) => `--${option}${file === option ? `=${file}` : ''}`,
     );
     if (isAsked) args.push('--show-private');
-    const { stdout } = kata.told('grade', 'bob.json', ...args);
+    const { stdout } = await kata.told('grade', 'bob.json', ...args);
     vi.unstubAllEnvs();
     for (const { option, file } of outputs) {
       const text = file === undefined ? stdout : kata.read(file);
@@ -75,13 +76,15 @@ test.each([false, true])(
   },
 );
 
-test('grading a late submission leaves the pages of the others', () => {
+test('grading a late submission leaves the pages of the others', async () => {
   write(PRIVATE, EXAMPLE);
   write('list.csv', 'name\nada\nbob\n');
   write('late/bob/majority-quorum.ts', solution);
-  kata.told('grade', 'ada.json', '--feedback', 'both');
+  await kata.told('grade', 'ada.json', '--feedback', 'both');
   const options = ['--only', '00', '--roster', 'list.csv', '--feedback', 'both'];
-  expect(kata.told('grade', 'late', ...options).said).toContain('This run has no work of ada.');
+  expect((await kata.told('grade', 'late', ...options)).said).toContain(
+    'This run has no work of ada.',
+  );
   for (const name of ['ada', 'bob'])
     expect(kata.read(`both/${name}.html`)).toContain('gave 20 of 20 points');
 });
@@ -92,9 +95,9 @@ test.each([
   ['example(', 'exampel(', "doesn't load"],
   ["'large-clusters'", "'majority'", 'another guarantee has'],
   ['example(', "it('a', () => {}); example(", "don't run in a grade"],
-])('with %s as %s, nobody gets a mark', (from, to, sentence) => {
+])('with %s as %s, nobody gets a mark', async (from, to, sentence) => {
   write(PRIVATE, EXAMPLE.replace(from, to));
-  const { said, stdout, exitCode } = grade('--csv', 'marks.csv');
+  const { said, stdout, exitCode } = await grade('--csv', 'marks.csv');
   expect(said).toContain(sentence);
   expect([stdout, exitCode, existsSync(join(kata.root, 'marks.csv'))]).toEqual(['', 2, false]);
 });

@@ -81,7 +81,7 @@ beforeAll(() => {
 afterAll(() => lecturer.remove());
 
 test('no built page has private guarantees', () => {
-  expect(lecturer.told('slides', '--build').exitCode).toBe(0);
+  expect(lecturer.spawned(['slides', '--build']).exitCode).toBe(0);
   const pages = readdirSync(join(root, '.kata/slides'))
     .map((name) => unpacked(lecturer.read('.kata/slides', name)))
     .join('');
@@ -110,9 +110,9 @@ test("a room's clone lacks them, even if they're committed meanwhile", async () 
   expectOnlyPublic(cloned(`${origin}/kata.git`));
 });
 
-test('a hand-out only says that there are some', () => {
+test('a hand-out only says that there are some', async () => {
   const handOut = join(folder, 'class');
-  expect(lecturer.told('update', '--hand-out', handOut).said).toContain(
+  expect((await lecturer.told('update', '--hand-out', handOut)).said).toContain(
     'The private guarantees of 01 stay here.',
   );
   expectOnlyPublic(objectsIn(handOut));
@@ -126,9 +126,9 @@ test('a hand-out only says that there are some', () => {
     join(handOut, EXERCISE, 'lamport-clock.ts'),
     lecturer.read('solutions/01-lamport-clock/lamport-clock.ts'),
   );
-  expect(command(['test', '01'], { root: handOut }).stdout.replaceAll(/\s+/g, ' ')).toContain(
-    PRIVATE_NOTICE,
-  );
+  expect(
+    (await command(['test', '01'], { root: handOut })).stdout.replaceAll(/\s+/g, ' '),
+  ).toContain(PRIVATE_NOTICE);
 });
 
 test('an import of them stops the hand-out and the pages', () => {
@@ -136,16 +136,16 @@ test('an import of them stops the hand-out and the pages', () => {
   onTestFinished(() => write(PUBLIC, before));
   write(PUBLIC, `import '../../${PRIVATE}';\n${before}`);
   for (const args of [['update', '--hand-out', join(folder, 'no')], ['playground']])
-    expect(lecturer.told(...args).said).toContain(`${PUBLIC} imports private.test.ts`);
+    expect(lecturer.spawned(args).said).toContain(`${PUBLIC} imports private.test.ts`);
 });
 
-test('so does a file in exercises/, as long as the last commit has it', () => {
+test('so does a file in exercises/, as long as the last commit has it', async () => {
   const stray = `${EXERCISE}/private.test.ts`;
   git(root, ['mv', PRIVATE, stray]);
   commit(root, '.');
-  expect(lecturer.told('slides', '--build').said).toContain(`Students would get ${stray}`);
+  expect(lecturer.spawned(['slides', '--build']).said).toContain(`Students would get ${stray}`);
   remove(join(root, stray));
-  expect(lecturer.told('update', '--hand-out', join(folder, 'no')).said).toContain(
+  expect((await lecturer.told('update', '--hand-out', join(folder, 'no'))).said).toContain(
     `Students would get ${stray}`,
   );
 });
@@ -156,5 +156,5 @@ test('deleted ones in the history stop a package and a room', () => {
     status: 1,
     stderr: expect.stringContaining('has private guarantees'),
   });
-  expect(lecturer.told('room', '--no-hand-out').said).toContain('has private guarantees');
+  expect(lecturer.spawned(['room', '--no-hand-out']).said).toContain('has private guarantees');
 });

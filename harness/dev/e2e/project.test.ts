@@ -9,26 +9,30 @@ const stub = checkout.read(STORE);
 
 afterAll(() => checkout.remove());
 
-test('diff shows no code of ours, unless it is asked for the lines', () => {
-  expect(checkout.told('diff', '22').said).toMatch(
+test('diff shows no code of ours, unless it is asked for the lines', async () => {
+  expect((await checkout.told('diff', '22')).said).toMatch(
     /^ Level 1 of \d+, one-server: to do\..*--unified $/,
   );
-  expect(checkout.told('diff', '22', '--unified').said).toContain('-- --reveal --unified');
-  expect(checkout.told('diff', '22', '--reveal', '--unified').stdout).toMatch(/^--- yours\n/);
+  expect((await checkout.told('diff', '22', '--unified')).said).toContain('-- --reveal --unified');
+  expect((await checkout.told('diff', '22', '--reveal', '--unified')).stdout).toMatch(
+    /^--- yours\n/,
+  );
 });
 
-test('diff names the level that fails, and why', () => {
+test('diff names the level that fails, and why', async () => {
   const echo = "this.send('clients', { ...message, type: 'ok', value: '' });";
   writeFileSync(join(checkout.root, STORE), stub.replace(/todo\('1'.*/, echo));
-  expect(checkout.told('diff', '22').said).toMatch(/Level 1 .*: violated\. s1 answered "x \+= A"/);
+  expect((await checkout.told('diff', '22')).said).toMatch(
+    /Level 1 .*: violated\. s1 answered "x \+= A"/,
+  );
 });
 
-test('catch-up only fills in the project that it is asked for', () => {
-  const { said } = checkout.told('catch-up', '23');
+test('catch-up only fills in the project that it is asked for', async () => {
+  const { said } = await checkout.told('catch-up', '23');
   expect(said).toContain('21-snapshots now the solution 23-gossip now the solution');
 });
 
-test('without the solutions, a green project still stands beside our designs', () => {
+test('without the solutions, a green project still stands beside our designs', async () => {
   const solutions = join(checkout.root, 'solutions');
   writeFileSync(
     join(checkout.root, 'exercises/23-gossip/gossip.ts'),
@@ -36,10 +40,12 @@ test('without the solutions, a green project still stands beside our designs', (
   );
   renameSync(solutions, `${solutions} aside`);
   onTestFinished(() => renameSync(`${solutions} aside`, solutions));
-  const { stdout } = checkout.told('diff', '23');
+  const { stdout } = await checkout.told('diff', '23');
   // The first of our designs is the solution, so its stored figures are those that are measured now.
   const rows = [...stdout.matchAll(/^ {3}\S.*? {3,}([\d.,]+) +([\d.,]+)/gm)];
   expect(rows.length).toBeGreaterThan(3);
   for (const [row, yours, ours] of rows) expect(yours, row).toBe(ours);
-  expect(checkout.told('test', '23', '--seed', '7', '--runs', '1').stdout).toContain(rows[0]?.[0]);
+  expect((await checkout.told('test', '23', '--seed', '7', '--runs', '1')).stdout).toContain(
+    rows[0]?.[0],
+  );
 });

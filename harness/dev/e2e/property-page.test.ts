@@ -16,8 +16,8 @@ function tested(text: string) {
   return kata.told(...command.split(' '), '--from', 'solutions');
 }
 
-test('it finds a new-old inversion in a green answer, and shows the sentence and the whole run', () => {
-  const { said, exitCode } = tested(code);
+test('it finds a new-old inversion in a green answer, and shows the sentence and the whole run', async () => {
+  const { said, exitCode } = await tested(code);
   expect(said).toMatch(
     /bob read 'new', and then null.*Counterexample.*writes x.*gets 'new'.*×.*gets null/,
   );
@@ -41,6 +41,6 @@ test.skipIf(!hasTmux)("a window of 100 by 30 doesn't fold Alice's write away", a
 test.each([
   ['R: 2', 'R: 3'],
   ["['lose']", '[]'],
-])('it passes if %s becomes %s', (from, to) => {
-  expect(tested(code.replace(from, to)).exitCode).toBe(0);
+])('it passes if %s becomes %s', async (from, to) => {
+  expect((await tested(code.replace(from, to))).exitCode).toBe(0);
 });

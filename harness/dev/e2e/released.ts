@@ -18,6 +18,7 @@ export function distinctReleases(
 /** The files and folders that have made up the updater in any release. */
 export const UPDATER = [
   'harness/cli/launch.js',
+  'harness/cli/run-command.js',
   'harness/cli/setup',
   'harness/updater',
   'harness/base',

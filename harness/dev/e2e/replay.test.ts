@@ -25,11 +25,11 @@ describe('npm run replay', () => {
   let remembered = '';
   let token = '';
   let replayed: CheckoutResult;
-  beforeAll(() => {
+  beforeAll(async () => {
     writeFileSync(stub, wrong);
-    failed = checkout.told('test', '01', '--only', 'clock-condition').stdout;
+    failed = (await checkout.told('test', '01', '--only', 'clock-condition')).stdout;
     remembered = checkout.read('.kata/last-failure.json');
-    replayed = checkout.told('replay');
+    replayed = checkout.spawned(['replay']);
     token = / Share: npm run replay -- --token (\S+)$/m.exec(replayed.stdout)?.[1] ?? '';
   });
 
@@ -45,7 +45,7 @@ describe('npm run replay', () => {
   });
 
   test('prints a link to a page on the web, with the code and the run in it', async () => {
-    const { stdout } = checkout.told('replay', '--page', 'https://example.com/kata/');
+    const { stdout } = await checkout.told('replay', '--page', 'https://example.com/kata/');
     const [, part = ''] = stdout.split('https://example.com/kata/#01=');
     const { failing } = JSON.parse(remembered) as { failing: object };
     expect(await decodeLink(part)).toMatchObject({
@@ -55,26 +55,28 @@ describe('npm run replay', () => {
     });
   });
 
-  test('repeats the remembered run without a search', () => {
+  test('repeats the remembered run without a search', async () => {
     const failure = JSON.parse(remembered) as { failing: { values: unknown[][] } };
     failure.failing.values[1]?.push({ atMs: 50, city: 'athens', to: 'argos', times: 1 });
     writeFileSync(memory, JSON.stringify(failure));
-    expect(checkout.told('replay', ...PAGE).stdout).toContain('at 50 ms athens writes to argos');
+    expect((await checkout.told('replay', ...PAGE)).stdout).toContain(
+      'at 50 ms athens writes to argos',
+    );
   });
 
-  test('tells the same story from a short token, which has the run in it', () => {
+  test('tells the same story from a short token, which has the run in it', async () => {
     rmSync(memory);
     expect(token.length).toBeLessThan(400);
     expect(failureFrom(token).failing?.values).toEqual(JSON.parse(remembered).failing.values);
-    expect(storyIn(checkout.told('replay', '--token', token, ...PAGE).stdout)).toBe(
+    expect(storyIn((await checkout.told('replay', '--token', token, ...PAGE)).stdout)).toBe(
       storyIn(failed),
     );
   });
 
-  test('says that the schedule no longer breaks the guarantee', () => {
+  test('says that the schedule no longer breaks the guarantee', async () => {
     writeFileSync(memory, remembered);
     writeFileSync(stub, solution);
-    const { exitCode, said } = checkout.told('replay');
+    const { exitCode, said } = await checkout.told('replay');
     expect(said).toMatch(/✓ clock-condition .*no longer does. Next: npm test 01/);
     expect(exitCode).toBe(0);
   });
@@ -98,36 +100,36 @@ describe('npm run replay', () => {
       () => writeFileSync(memory, remembered.replace('clock-condition', 'no-such-promise')),
       /no-such-promise of 01-lamport-clock can't run again. Next: npm test 01/,
     ],
-  ])('says in one sentence that %s', (_, spoil, sentence) => {
+  ])('says in one sentence that %s', async (_, spoil, sentence) => {
     rmSync(memory, { force: true });
     writeFileSync(memory, remembered);
     spoil();
-    const { exitCode, stdout, said } = checkout.told('replay');
+    const { exitCode, stdout, said } = await checkout.told('replay');
     expect(said).toMatch(sentence);
     expect([exitCode, stdout]).toEqual([2, '']);
   });
 
-  test('plays the stored run although the tests have changed, if it still fails', () => {
+  test('plays the stored run although the tests have changed, if it still fails', async () => {
     writeFileSync(stub, wrong);
     writeFileSync(memory, JSON.stringify({ ...JSON.parse(remembered), tests: 'older', seed: 7 }));
-    const { stdout } = checkout.told('replay', ...PAGE);
+    const { stdout } = await checkout.told('replay', ...PAGE);
     writeFileSync(stub, solution);
     expect(stdout).not.toContain('The tests have changed');
     expect(storyIn(stdout)).toBe(storyIn(failed));
   });
 
-  test('otherwise it looks for the failure again with its seed', () => {
+  test('otherwise it looks for the failure again with its seed', async () => {
     writeFileSync(memory, JSON.stringify({ ...JSON.parse(remembered), tests: 'an older' }));
-    const { said } = checkout.told('replay');
+    const { said } = await checkout.told('replay');
     expect(said).toMatch(/^ The tests have changed .* ✓ clock-condition holds now\./);
   });
 
-  test('names an impossible step, searches again, and keeps the run', () => {
+  test('names an impossible step, searches again, and keeps the run', async () => {
     const stored = JSON.parse(remembered);
     stored.failing.values[0].unshift({ kind: 'flood', process: 'athens' });
     writeFileSync(memory, JSON.stringify(stored));
     writeFileSync(stub, wrong);
-    const { said, stdout } = checkout.told('replay', ...PAGE);
+    const { said, stdout } = await checkout.told('replay', ...PAGE);
     expect(said).toContain("fault 1 is impossible now. There's no fault 'flood'");
     expect(storyIn(stdout)).toBe(storyIn(failed));
     const [copy = ''] = /\.kata\/unplayable-\w+\.json/.exec(said) ?? [];
@@ -139,8 +141,8 @@ describe('npm run replay', () => {
     ['no token', 'hello'],
     ['half a token', () => token.slice(0, 40)],
     ['a token of something else', Buffer.from('{"a":1}').toString('base64url')],
-  ])('says in one sentence that it is %s', (_, text) => {
-    const { exitCode, said } = checkout.told(
+  ])('says in one sentence that it is %s', async (_, text) => {
+    const { exitCode, said } = await checkout.told(
       'replay',
       '--token',
       String(typeof text === 'string' ? text : text()),
@@ -149,18 +151,18 @@ describe('npm run replay', () => {
     expect(exitCode).toBe(2);
   });
 
-  test('a token that npm took for one of its own settings still works', () => {
-    const { said } = checkout.ran(['replay'], { npm_config_token_description: 'eyJ9' });
+  test('a token that npm took for one of its own settings still works', async () => {
+    const { said } = await checkout.ran(['replay'], { npm_config_token_description: 'eyJ9' });
     expect(said).toMatch(/This isn't a token/);
   });
 
-  test('a read-only checkout still tells its story', () => {
+  test('a read-only checkout still tells its story', async () => {
     rmSync(memory, { force: true });
     mkdirSync(memory);
     writeFileSync(stub, wrong);
-    const { exitCode, stdout } = checkout.told('test', '01', '--only', 'clock-condition');
+    const { exitCode, stdout } = await checkout.told('test', '01', '--only', 'clock-condition');
     expect(storyIn(stdout)).not.toBe('');
     expect(exitCode).toBe(1);
-    expect(checkout.told('replay').said).toMatch(/Nothing has failed yet/);
+    expect((await checkout.told('replay')).said).toMatch(/Nothing has failed yet/);
   });
 });

@@ -67,24 +67,24 @@ function interrupted(args: readonly string[], code: string) {
     };
     syncBuiltinESMExports();`;
   const loader = `--import=data:text/javascript,${encodeURIComponent(script)}`;
-  return checkout.ran(args, { NODE_OPTIONS: loader });
+  return checkout.spawned(args, { NODE_OPTIONS: loader });
 }
 
 describe('npm run reset', () => {
-  test('restores the stub, keeps the attempt, and prints the command that brings it back', () => {
+  test('restores the stub, keeps the attempt, and prints the command that brings it back', async () => {
     write(stub, mine);
-    const { exitCode, stdout } = checkout.told('reset', '01');
+    const { exitCode, stdout } = checkout.spawned(['reset', '01']);
     expect(exitCode).toBe(0);
     expect(checkout.read(stub)).toBe(pristine);
     expect(checkout.read(firstCopy)).toBe(mine);
-    bringBack(stdout);
+    await bringBack(stdout);
     expect(checkout.read(stub)).toBe(mine);
   });
 
-  test('loses nothing while an editor is still writing', () => {
+  test('loses nothing while an editor is still writing', async () => {
     write(stub, mine);
     const editor = openSync(join(checkout.root, stub), 'a');
-    checkout.told('reset', '01');
+    await checkout.told('reset', '01');
     writeSync(editor, '// and the other half');
     closeSync(editor);
     expect(checkout.read(stub)).toBe(pristine);
@@ -107,39 +107,41 @@ describe('npm run reset', () => {
     expect([checkout.read(stub), checkout.read(firstCopy)]).toEqual([pristine, mine]);
   });
 
-  test('forgets the old run, so that hints begin with the first step', () => {
+  test('forgets the old run, so that hints begin with the first step', async () => {
     const failure = { exercise: '01-lamport-clock', tests: '', guarantee: 'clock-condition' };
     write('.kata/last-failure.json', JSON.stringify({ ...failure, seed: 1 }));
     write(stub, mine);
-    checkout.told('reset', '01');
-    expect(checkout.told('hint', '01').said).toMatch(/^ (?!clock-condition).* hint 1 of/);
+    await checkout.told('reset', '01');
+    expect((await checkout.told('hint', '01')).said).toMatch(/^ (?!clock-condition).* hint 1 of/);
   });
 
-  test('finds the stub even if an attempt was committed since', () => {
+  test('finds the stub even if an attempt was committed since', async () => {
     write(stub, mine);
     git('-c', 'user.name=ada', '-c', 'user.email=ada@example.com', 'commit', '-qam', 'mine');
-    checkout.told('reset', '01');
+    await checkout.told('reset', '01');
     expect(checkout.read(stub)).toBe(pristine);
   });
 
-  test('leaves an untouched stub alone, and restores a missing one', () => {
-    expect(checkout.told('reset', '01').said).toMatch(/is the stub as it came: nothing to do/);
+  test('leaves an untouched stub alone, and restores a missing one', async () => {
+    expect((await checkout.told('reset', '01')).said).toMatch(
+      /is the stub as it came: nothing to do/,
+    );
     rmSync(join(checkout.root, stub));
-    expect(checkout.told('reset', '01').said).toMatch(/is the stub again/);
+    expect((await checkout.told('reset', '01')).said).toMatch(/is the stub again/);
     expect(checkout.read(stub)).toBe(pristine);
     expect(existsSync(join(checkout.root, '.kata/attempts'))).toBe(false);
   });
 
-  test("overwrites nothing if it can't keep a copy", () => {
+  test("overwrites nothing if it can't keep a copy", async () => {
     write(stub, mine);
     write('.kata/attempts', 'a file in the way');
-    const { exitCode, said } = checkout.told('reset', '01');
+    const { exitCode, said } = await checkout.told('reset', '01');
     expect(said).toMatch(/couldn't be put aside, so everything is as it was.*Next: make room/);
     expect([exitCode, checkout.read(stub)]).toEqual([2, mine]);
   });
 
-  test.skipIf(process.platform === 'win32')('overwrites nothing on a full disk', () => {
-    checkout.told('doctor');
+  test.skipIf(process.platform === 'win32')('overwrites nothing on a full disk', async () => {
+    await checkout.told('doctor');
     write(stub, mine);
     for (const args of [
       ['reset', '01'],
@@ -155,33 +157,33 @@ describe('npm run reset', () => {
     expect(checkout.toldOnFullDisk('test', '01').said).toContain('The disk is full');
   });
 
-  test("overwrites nothing if there's no git history", () => {
+  test("overwrites nothing if there's no git history", async () => {
     write(stub, mine);
     without('.git');
-    const { exitCode, said } = checkout.told('reset', '01');
+    const { exitCode, said } = await checkout.told('reset', '01');
     expect(said).toMatch(/git doesn't know the stub.*Next: /);
     expect([exitCode, checkout.read(stub)]).toEqual([2, mine]);
   });
 });
 
 describe('npm run catch-up', () => {
-  test('puts the solutions in place up to an exercise, and keeps the attempts', () => {
+  test('puts the solutions in place up to an exercise, and keeps the attempts', async () => {
     write(stub, mine);
-    const { exitCode, stdout } = checkout.told('catch-up', '1');
+    const { exitCode, stdout } = checkout.spawned(['catch-up', '1']);
     expect(exitCode).toBe(0);
     expect(checkout.read(stub)).toBe(checkout.read(solution));
     // The other one was a pristine stub: nobody's work.
     expect(stdout.match(/npm run restore/g)).toHaveLength(1);
-    const green = (): readonly string[] =>
-      checkout.told('start', '01').stdout.match(/✓ +\d\d/g) ?? [];
-    expect(green()).toEqual(['✓  00', '✓  01']);
-    bringBack(stdout);
+    const green = async (): Promise<readonly string[]> =>
+      (await checkout.told('start', '01')).stdout.match(/✓ +\d\d/g) ?? [];
+    expect(await green()).toEqual(['✓  00', '✓  01']);
+    await bringBack(stdout);
     expect(checkout.read(stub)).toBe(mine);
     // The file has changed, and nobody has seen the new version green.
-    expect(green()).toEqual(['✓  00']);
+    expect(await green()).toEqual(['✓  00']);
     // npm start has just seen it fail. That doesn't count against the version that was green.
     write(stub, checkout.read(solution));
-    expect(green()).toEqual(['✓  00', '✓  01']);
+    expect(await green()).toEqual(['✓  00', '✓  01']);
   });
 
   test('puts the attempts back if it fails halfway', () => {
@@ -195,87 +197,93 @@ describe('npm run catch-up', () => {
     expect(checkout.read(stub)).toBe(mine);
   });
 
-  test('leaves later exercises alone', () => {
+  test('leaves later exercises alone', async () => {
     write(stub, mine);
-    checkout.told('catch-up', '00');
+    await checkout.told('catch-up', '00');
     expect(checkout.read(stub)).toBe(mine);
   });
 
-  test("keeps every file if there's no git history", () => {
+  test("keeps every file if there's no git history", async () => {
     without('.git');
-    expect(checkout.told('catch-up', '01').stdout.match(/npm run restore/g)).toHaveLength(2);
+    expect((await checkout.told('catch-up', '01')).stdout.match(/npm run restore/g)).toHaveLength(
+      2,
+    );
     expect(checkout.read('.kata/attempts/002/01-lamport-clock/lamport-clock.ts')).toBe(pristine);
   });
 
-  test('changes nothing if a solution is missing', () => {
+  test('changes nothing if a solution is missing', async () => {
     without(solution);
-    const { exitCode, said } = checkout.told('catch-up', '01');
+    const { exitCode, said } = await checkout.told('catch-up', '01');
     expect(said).toMatch(/isn't there, so nothing was done. Next: git checkout/);
     expect([exitCode, checkout.read(stub)]).toEqual([2, pristine]);
   });
 
-  test('asks for the number of an exercise', () => {
-    const { exitCode, said } = checkout.told('catch-up');
+  test('asks for the number of an exercise', async () => {
+    const { exitCode, said } = await checkout.told('catch-up');
     expect(said).toMatch(/missing required argument.*Next: npm run catch-up 01/);
     expect(exitCode).toBe(2);
   });
 });
 
 describe('npm run restore', () => {
-  test('brings back the newest copy or the one with that number, byte for byte', () => {
+  test('brings back the newest copy or the one with that number, byte for byte', async () => {
     // Read as UTF-8, these two are the same.
     const [older, newer] = ['ä', 'ö'].map((text) => Buffer.from(`\ufeff// ${text}`, 'utf16le'));
     write('.kata/attempts/999/01-lamport-clock/lamport-clock.ts', older as Buffer);
     write('.kata/attempts/1000/01-lamport-clock/lamport-clock.ts', newer as Buffer);
     write(stub, mine);
-    expect(checkout.told('restore', '01').said).toContain('back: npm run restore 01 1001');
+    expect(checkout.spawned(['restore', '01']).said).toContain('back: npm run restore 01 1001');
     expect(readFileSync(join(checkout.root, stub))).toEqual(newer);
     expect(checkout.read('.kata/attempts/1001/01-lamport-clock/lamport-clock.ts')).toBe(mine);
-    checkout.told('restore', '01', '999');
+    await checkout.told('restore', '01', '999');
     expect(readFileSync(join(checkout.root, stub))).toEqual(older);
   });
 
-  test('brings back their own code, and tells it from our solution', () => {
+  test('brings back their own code, and tells it from our solution', async () => {
     write(stub, mine);
-    checkout.told('catch-up', '01');
-    expect(checkout.told('reset', '01').said).toMatch(/We kept a copy: .* That's our solution/);
-    expect(checkout.told('restore').said).toMatch(
+    await checkout.told('catch-up', '01');
+    expect((await checkout.told('reset', '01')).said).toMatch(
+      /We kept a copy: .* That's our solution/,
+    );
+    expect((await checkout.told('restore')).said).toMatch(
       /(\d{3}) \S+ \S+ your code 01-lamport-clock .* our solution 01-lamport-clock .*restore 01 \1/,
     );
-    checkout.told('restore', '01');
+    await checkout.told('restore', '01');
     expect(checkout.read(stub)).toBe(mine);
   });
 
-  test('brings back our solution only by its number', () => {
+  test('brings back our solution only by its number', async () => {
     write(firstCopy, checkout.read(solution).replaceAll('\n', '\r\n'));
-    const { said } = checkout.told('restore', '01');
+    const { said } = await checkout.told('restore', '01');
     expect(said).toContain('has your code: 001 is our solution.');
     expect(checkout.read(stub)).toBe(pristine);
-    expect(bringBack(said.trim()).said).toContain('is our solution (copy 001) again');
+    expect((await bringBack(said.trim())).said).toContain('is our solution (copy 001) again');
   });
 
-  test('lists all copies, and only restores attempts', () => {
+  test('lists all copies, and only restores attempts', async () => {
     write(firstCopy, mine);
     write('.kata/attempts/002/exercises/01-lamport-clock/README.md', 'my notes');
-    expect(checkout.told('restore').said).toMatch(
+    expect((await checkout.told('restore')).said).toMatch(
       /001 .* your code 01-lamport-clock 002 .*README.md \* .*npm run restore 01 001/,
     );
-    expect(checkout.told('restore', '01', '002').said).toContain("There's no copy '002' of 01-");
-    expect(checkout.told('restore', '001').said).toContain('Next: npm run restore 01 001');
+    expect((await checkout.told('restore', '01', '002')).said).toContain(
+      "There's no copy '002' of 01-",
+    );
+    expect((await checkout.told('restore', '001')).said).toContain('Next: npm run restore 01 001');
     expect(checkout.read(stub)).toBe(pristine);
   });
 });
 
 describe('a command that is killed', () => {
-  test('is noticed by the next one, which offers the copy once', () => {
+  test('is noticed by the next one, which offers the copy once', async () => {
     write(stub, mine);
     interrupted(['reset', '01'], `process.kill(process.pid, 'SIGKILL')`);
     expect(existsSync(join(checkout.root, stub))).toBe(false);
-    const { stdout, stderr } = checkout.told('test', '01', '--json');
+    const { stdout, stderr } = await checkout.told('test', '01', '--json');
     expect(JSON.parse(stdout).exercises[0].verdict).toBe('to do');
     expect(stderr).toContain('npm run reset 01 was stopped halfway');
     expect(stderr).toContain(join(firstCopy));
-    expect(bringBack(stderr).stderr).toBe('');
+    expect((await bringBack(stderr)).stderr).toBe('');
     expect(checkout.read(stub)).toBe(mine);
   });
 

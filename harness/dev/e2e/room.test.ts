@@ -68,7 +68,7 @@ beforeAll(async () => {
 });
 afterAll(async () => {
   await room.end('SIGINT');
-  checkout.remove();
+  await checkout.remove();
 });
 
 describe.skipIf(lacksChromium || !hasTmux)('a workshop', () => {
@@ -186,8 +186,10 @@ describe.skipIf(lacksChromium || !hasTmux)('a workshop', () => {
   test('`npm run grade` takes what was collected', async () => {
     const next = await instructor.getByText(/npm run grade/).innerText();
     const [, collected = ''] = /npm run grade (\S+)/.exec(next) ?? [];
-    expect(checkout.told('grade', collected).said).toContain("The room's clock ran for 01.");
-    const { stdout } = checkout.told('grade', collected, '--only', '00');
+    expect((await checkout.told('grade', collected)).said).toContain(
+      "The room's clock ran for 01.",
+    );
+    const { stdout } = await checkout.told('grade', collected, '--only', '00');
     expect(stdout).toMatch(/ Ada +10 .*\n Bob +0 +0/);
     expect(problems.flat()).toEqual([]);
   });
@@ -206,7 +208,7 @@ test.each([
   ['room --prepare 9999', 'A room has at most 500 seats. Next: npm run room -- --prepare 40 '],
   ['start --room abc', /^abc isn't the address of a room\..* Next: npm start -- --room \S+ $/],
 ])('%s gets a sentence and the next command', (typed, answer) => {
-  const { exitCode, said } = checkout.told(...typed.split(' '));
+  const { exitCode, said } = checkout.spawned(typed.split(' '));
   expect(said).toMatch(answer);
   expect(exitCode).toBe(2);
 });
@@ -220,12 +222,12 @@ test.skipIf(!hasTmux)('Ctrl-C also ends the question for a name', async () => {
   screen.close();
 });
 
-test('before the day, there is a mail with the address, a page for each seat, and the notes', () => {
+test('before the day, there is a mail with the address, a page for each seat, and the notes', async () => {
   const read = (name: string) => checkout.read(join('.kata', 'before', name));
-  expect(checkout.told('room', '--prepare').said).toContain('Git has no remote on the web');
+  expect((await checkout.told('room', '--prepare')).said).toContain('Git has no remote on the web');
   const remote = 'https://ada:secret@example.com/our/kata.git';
   spawnSync('git', ['remote', 'add', 'origin', remote], { cwd: checkout.root });
-  checkout.told('room', '--prepare', '3');
+  await checkout.told('room', '--prepare', '3');
   spawnSync('git', ['remote', 'remove', 'origin'], { cwd: checkout.root });
   expect(read('mail.txt')).toContain('git clone https://example.com/our/kata kata\n');
   expect(read('seats.html').match(/<h1>Seat \d<\/h1>/g)).toHaveLength(3);
@@ -238,15 +240,15 @@ test('before the day, there is a mail with the address, a page for each seat, an
   expect(read('notes.html')).toMatch(/the most common value.*Finish 05.*The value trap/s);
 });
 
-test('the notes are those of the chosen agenda, and a course gets a file for each day', () => {
+test('the notes are those of the chosen agenda, and a course gets a file for each day', async () => {
   const read = (name: string) => checkout.read(join('.kata', 'before', name));
-  checkout.told('room', '--prepare', '--agenda', 'first-session');
+  await checkout.told('room', '--prepare', '--agenda', 'first-session');
   expect(read('notes.html')).toContain('<h1>01 Lamport clock</h1>');
   expect(read('notes.html')).toMatch(
     /<h1>ChatGPT.*<h2>Right<\/h2>\s*<p>The app drops [^<]*<\/p>\s*<pre>/s,
   );
   expect(read('notes.html')).not.toContain('<h1>05 ');
-  checkout.told('room', '--prepare', '--agenda', 'course');
+  await checkout.told('room', '--prepare', '--agenda', 'course');
   expect(read('notes-2.html')).toContain('<h1>06 ');
 });
 
@@ -264,13 +266,13 @@ test("a clone gets the instructor's new commit, also an amended one, without a r
 });
 
 test('a port that browsers block is refused', () => {
-  const { exitCode, said } = checkout.told('room', '--port', '10080');
+  const { exitCode, said } = checkout.spawned(['room', '--port', '10080']);
   expect([exitCode, said]).toEqual([2, expect.stringContaining('Browsers block port 10080')]);
 });
 
 test('a certain port that somebody else has is refused', () => {
   const { port } = new URL(room.addresses.attendees);
-  const { exitCode, said } = checkout.told('room', '--port', port);
+  const { exitCode, said } = checkout.spawned(['room', '--port', port]);
   expect(said).toContain(`Port ${port} can't be had: Another program uses it. Next: npm run room`);
   expect(exitCode).toBe(2);
 });
@@ -292,11 +294,11 @@ test.skipIf(process.platform === 'win32')(
   },
 );
 
-test("the notes say so if an exercise's NOTES.md is missing", () => {
+test("the notes say so if an exercise's NOTES.md is missing", async () => {
   const file = 'solutions/05-single-value-paxos/NOTES.md';
   const text = checkout.read(file);
   rmSync(join(checkout.root, file));
-  const { exitCode } = checkout.told('room', '--prepare');
+  const { exitCode } = await checkout.told('room', '--prepare');
   writeFileSync(join(checkout.root, file), text);
   expect(exitCode).toBe(0);
   expect(checkout.read('.kata/before/notes.html')).toContain(`${file}</code> is missing`);

@@ -6,7 +6,7 @@ import { createInterface } from 'node:readline';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { deck } from '../../apps/slides/deck.ts';
 import { serveSlides, type SlidesServer } from '../../apps/slides/slides-server.ts';
-import { command } from './command.ts';
+import { spawnCommand } from './command.ts';
 import { copyCheckout } from './copied-checkout.ts';
 import { ROOT } from '../../workspace/system/paths.js';
 
@@ -77,9 +77,9 @@ describe('npm run slides', () => {
     expect(await ended).toEqual([0, null]);
   });
 
-  test('builds a folder of at most 8 MB, and says where it is', () => {
+  test('builds a folder of at most 8 MB, and says where it is', async () => {
     const checkout = copyCheckout();
-    const { exitCode, stdout } = checkout.told('slides', '--build');
+    const { exitCode, stdout } = checkout.spawned(['slides', '--build']);
     expect(stdout).toMatch(/^Slides: .*index\.html\nNext: open it in a browser/);
     const built = join(checkout.root, '.kata/slides');
     const names = readdirSync(built).toSorted();
@@ -95,11 +95,11 @@ describe('npm run slides', () => {
     const sizes = names.map((name) => statSync(join(built, name)).size);
     expect(sizes.reduce((sum, size) => sum + size, 0)).toBeLessThan(8_000_000);
     expect(exitCode).toBe(0);
-    checkout.remove();
+    await checkout.remove();
   });
 
   test('without a Chromium it says what is missing, and what to do', () => {
-    const { exitCode, stderr } = command(['slides', '--pdf'], {
+    const { exitCode, stderr } = spawnCommand(['slides', '--pdf'], {
       env: { KATA_CHROMIUM: 'nowhere' },
     });
     expect(stderr).toMatch(/^Printing needs Chromium.*\nNext: .*npm run slides -- --build/);

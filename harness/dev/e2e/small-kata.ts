@@ -69,6 +69,7 @@ export function smallKata(files: Readonly<Record<string, string>>, name = "Jürg
   ) as Record<string, unknown>;
   for (const path of [
     'harness/cli/launch.js',
+    'harness/cli/run-command.js',
     'harness/cli/setup',
     'harness/base',
     'harness/updater',

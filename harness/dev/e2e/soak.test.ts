@@ -1,7 +1,7 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { command } from './command.ts';
+import { command, spawnCommand } from './command.ts';
 import { longSoakOf, rechecked } from '../../cli/soaking.ts';
 import { findExercise } from '../../workspace/exercises/catalog.ts';
 import { failureIn } from '../../workspace/progress/last-failure.ts';
@@ -17,17 +17,17 @@ function seedsOf(stdout: string): readonly string[] {
 }
 
 describe('npm run soak', () => {
-  test('runs one round after another, each with its own seed, and repeats them from the same seed', () => {
+  test('runs one round after another, each with its own seed, and repeats them from the same seed', async () => {
     const args = ['soak', '01', '--from', 'solutions', '--seed', '5', '--runs'];
-    const { exitCode, stdout } = command([...args, '2000']);
+    const { exitCode, stdout } = await command([...args, '2000']);
     const seeds = seedsOf(stdout);
     expect(new Set(seeds).size).toBe(2);
     expect(exitCode).toBe(0);
-    expect(seedsOf(command([...args, '1']).stdout)).toEqual(seeds.slice(0, 1));
+    expect(seedsOf((await command([...args, '1'])).stdout)).toEqual(seeds.slice(0, 1));
   });
 
   test('leaves out only model checking, because examples draw from the seed, too', () => {
-    const { stdout, exitCode } = command(['soak', '00', '--from', 'solutions', '--idle']);
+    const { stdout, exitCode } = spawnCommand(['soak', '00', '--from', 'solutions', '--idle']);
     expect(stdout.match(/\S+(?=: left out)/g)).toEqual(['never-two-winners']);
     expect([new Set(seedsOf(stdout)).size, exitCode]).toEqual([10, 0]);
   });
@@ -38,9 +38,11 @@ describe('npm run soak', () => {
     expect(longSoakOf(findExercise('05'), 1)).toEqual({ seed: 1, rounds: 20, runs: 1_000 });
   });
 
-  test('draws fresh seeds by default', () => {
+  test('draws fresh seeds by default', async () => {
     const args = ['soak', '01', '--from', 'solutions', '--runs', '1'];
-    expect(seedsOf(command(args).stdout)).not.toEqual(seedsOf(command(args).stdout));
+    expect(seedsOf((await command(args)).stdout)).not.toEqual(
+      seedsOf((await command(args)).stdout),
+    );
   });
 
   test('stops at the first failure, and prints the command that shows it again', async () => {
@@ -50,7 +52,7 @@ describe('npm run soak', () => {
       join(folder, clock, 'lamport-clock.ts'),
       solution.replace('remote.time) + 1', 'remote.time)'),
     );
-    const { exitCode, stdout } = command(['soak', '01', '--from', folder]);
+    const { exitCode, stdout } = await command(['soak', '01', '--from', folder]);
     expect(exitCode).toBe(1);
     const story = / ✗ letters-move-clocks[^]*(?=\n\n Again)/.exec(stdout)?.[0] ?? '';
     const [, seed = '', runs = ''] =
@@ -58,7 +60,7 @@ describe('npm run soak', () => {
         stdout.replaceAll('"', "'"),
       ) ?? [];
     const only = ['--only', 'letters-move-clocks', '--seed', seed, '--runs', runs];
-    const again = command(['test', '01', '--from', folder, ...only]);
+    const again = await command(['test', '01', '--from', folder, ...only]);
     expect(stdout).toMatch(/ Share: npm run replay -- --token \S+\n$/);
     expect(story).not.toBe('');
     expect(again.stdout).toContain(story);
@@ -73,8 +75,8 @@ describe('npm run soak', () => {
     ]);
   });
 
-  test('says that a stub is still to do', () => {
-    const { exitCode, stdout } = command(['soak', '01']);
+  test('says that a stub is still to do', async () => {
+    const { exitCode, stdout } = await command(['soak', '01']);
     expect(stdout).toMatch(/to do[^]*Again: npm test 01\n/);
     expect(exitCode).toBe(1);
   });
@@ -82,8 +84,8 @@ describe('npm run soak', () => {
   test.each([
     ['a mistyped exercise', ['lampert'], /There is no exercise/],
     ['no runs', ['01', '--runs', '0'], /1 or more/],
-  ])('%s gets one sentence', (_, args, sentence) => {
-    const { exitCode, stdout, stderr } = command(['soak', ...args]);
+  ])('%s gets one sentence', async (_, args, sentence) => {
+    const { exitCode, stdout, stderr } = await command(['soak', ...args]);
     expect(stderr).toMatch(sentence);
     expect(stderr).toContain('Next: ');
     expect([exitCode, stdout]).toEqual([2, '']);

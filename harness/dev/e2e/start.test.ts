@@ -30,7 +30,7 @@ afterEach(() => {
 });
 afterAll(() => checkout.remove());
 
-test("ends when everything is green, even if it can't remember anything", () => {
+test("ends when everything is green, even if it can't remember anything", async () => {
   const small = copyCheckout();
   onTestFinished(() => small.remove());
   for (const { id } of exercises())
@@ -38,13 +38,13 @@ test("ends when everything is green, even if it can't remember anything", () => 
   writeFileSync(join(small.root, clock), solution);
   rmSync(join(small.root, '.kata'), { recursive: true });
   writeFileSync(join(small.root, '.kata'), 'a file in the way');
-  const { exitCode, stdout } = small.told('start');
+  const { exitCode, stdout } = await small.told('start');
   expect(stdout.match(/100 of 100 points/g)).toHaveLength(1);
   expect(exitCode).toBe(0);
 });
 
-test('without a terminal it prints the board and the current exercise once, within 80 columns', () => {
-  const { exitCode, stdout } = command(['start']);
+test('without a terminal it prints the board and the current exercise once, within 80 columns', async () => {
+  const { exitCode, stdout } = await command(['start']);
   expect(stdout).toMatch(/00-majority-quorum +Majority/);
   expect(stdout).toMatch(/npm test \d\d/);
   expect(Math.max(...stdout.split('\n').map((line) => line.length))).toBeLessThanOrEqual(80);
@@ -68,20 +68,20 @@ test.skipIf(process.platform === 'win32')(
   },
 );
 
-test('without a number, it picks the exercise that was tried last', () => {
-  checkout.told('test', '01');
-  expect(checkout.told('hint').stdout).toContain('own-events   Nudge');
-  expect(checkout.told('start').stdout).toContain('›  01-lamport-clock');
+test('without a number, it picks the exercise that was tried last', async () => {
+  await checkout.told('test', '01');
+  expect((await checkout.told('hint')).stdout).toContain('own-events   Nudge');
+  expect((await checkout.told('start')).stdout).toContain('›  01-lamport-clock');
   // What is green is done with, and can still be compared.
   writeFileSync(join(checkout.root, clock), solution);
-  checkout.told('test');
-  expect(checkout.told('diff').stdout).toContain('are the same');
+  await checkout.told('test');
+  expect((await checkout.told('diff')).stdout).toContain('are the same');
 });
 
-test("the project's own tests leave no progress behind", () => {
+test("the project's own tests leave no progress behind", async () => {
   const before = remembered('current.txt');
   const [other] = ['00-majority-quorum\n', '01-lamport-clock\n'].filter((each) => each !== before);
-  command(['test', (other ?? '').slice(0, 2)]);
+  await command(['test', (other ?? '').slice(0, 2)]);
   expect(remembered('current.txt')).toBe(before);
 });
 
@@ -269,10 +269,12 @@ describe.skipIf(!hasTmux)('npm start in a terminal', () => {
     const screen = started({ args: '01', rows: 30 });
     await screen.says('Another seed found this counterexample. Your points and progress stay.');
     expect(screen.visible().join('\n')).toMatch(/100 of 100[^]*p miscounted[^]*↑↓ step/);
-    expect(checkout.told('start', '--board').stdout).toMatch(/✓ +01-lamport/);
-    expect(checkout.told('replay', '--page', 'file:///kata.html').stdout).toContain('p miscounted');
-    expect(checkout.told('hint', '01').stdout).toContain('own-events   Nudge');
-    expect(checkout.told('trace', '01').stdout).toContain('own-events, violated');
+    expect((await checkout.told('start', '--board')).stdout).toMatch(/✓ +01-lamport/);
+    expect((await checkout.told('replay', '--page', 'file:///kata.html')).stdout).toContain(
+      'p miscounted',
+    );
+    expect((await checkout.told('hint', '01')).stdout).toContain('own-events   Nudge');
+    expect((await checkout.told('trace', '01')).stdout).toContain('own-events, violated');
     save(`${wrong}\n`);
     await screen.says('still fails');
     save(solution);
@@ -343,7 +345,7 @@ describe.skipIf(!hasTmux)('npm start in a terminal', () => {
     screen.press('C-d');
     await screen.says('it ended with 0');
     expect(screen.shown()).not.toContain('npm run diff');
-    expect(checkout.ran(['doctor'], { NODE_OPTIONS: WITHOUT_WATCHERS }).said).toContain(
+    expect(checkout.spawned(['doctor'], { NODE_OPTIONS: WITHOUT_WATCHERS }).said).toContain(
       'no file watchers are left',
     );
   });

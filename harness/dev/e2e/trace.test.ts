@@ -61,7 +61,7 @@ describe('npm run trace', () => {
     const wrong = solution.replace('Math.floor(n / 2) + 1', 'Math.ceil(n / 2)');
     expect(wrong).not.toBe(solution);
     writeFileSync(join(checkout.root, 'exercises', quorum), wrong);
-    const { exitCode, stdout } = checkout.told('trace', '00', '--only', 'never-two-winners');
+    const { exitCode, stdout } = checkout.spawned(['trace', '00', '--only', 'never-two-winners']);
     expect(stdout).toMatch(/trace\.html: \d+ events of never-two-winners, violated/);
     expect(exitCode).toBe(0);
     const text = readFileSync(page, 'utf8');
@@ -72,18 +72,18 @@ describe('npm run trace', () => {
     expect(text).toContain('ran majority(n 4)');
   });
 
-  test("--good plays the tour with the solution, and with one's own code once it's green", () => {
+  test("--good plays the tour with the solution, and with one's own code once it's green", async () => {
     const clock = '01-lamport-clock/lamport-clock.ts';
     const stub = checkout.read('exercises', clock);
     onTestFinished(() => writeFileSync(join(checkout.root, 'exercises', clock), stub));
-    expect(checkout.told('trace', '01', '--good').stdout).toContain('our solution at work');
+    expect((await checkout.told('trace', '01', '--good')).stdout).toContain('our solution at work');
     expect(readFileSync(page, 'utf8')).toContain('"isGreen":false');
     const own = checkout
       .read('solutions', clock)
       .replaceAll(/(?<=this\.)time\b|time(?= = 0)/g, 'myTicks');
     writeFileSync(join(checkout.root, 'exercises', clock), own);
-    expect(checkout.told('test', '01').exitCode).toBe(0);
-    expect(checkout.told('trace', '01', '--good').stdout).toContain('your code at work');
+    expect((await checkout.told('test', '01')).exitCode).toBe(0);
+    expect((await checkout.told('trace', '01', '--good')).stdout).toContain('your code at work');
     expect(readFileSync(page, 'utf8')).toContain('myTicks');
   });
 
@@ -93,12 +93,12 @@ describe('npm run trace', () => {
     ['19', 'none', 'has no short run to watch', 1],
     ['05', 'one-proposer', 'events of one-proposer, our solution at work', 0],
     ['05 promise', '', 'only takes an exercise', 2],
-  ])('--good for %s with "watch: %s" says: %s', (args, watch, sentence, code) => {
+  ])('--good for %s with "watch: %s" says: %s', async (args, watch, sentence, code) => {
     const brief = join(checkout.root, findExercise(args.slice(0, 2)).folder, 'README.md');
     const text = readFileSync(brief, 'utf8');
     onTestFinished(() => writeFileSync(brief, text));
     writeFileSync(brief, text.replace('minutes:', `watch: ${watch}\nminutes:`));
-    const { exitCode, stdout, stderr } = checkout.told('trace', ...args.split(' '), '--good');
+    const { exitCode, stdout, stderr } = await checkout.told('trace', ...args.split(' '), '--good');
     expect(stdout + stderr).toContain(sentence);
     expect(exitCode).toBe(code);
   });
@@ -113,36 +113,50 @@ describe('npm run trace', () => {
     expect(text.split(about.promise)).toHaveLength(2);
   });
 
-  test('draws the chart of a failure under load', () => {
+  test('draws the chart of a failure under load', async () => {
     const storm = '19-retry-storm/retry-storm.ts';
     const wrong = checkout.read('solutions', storm).replace('this.tokens -= 1;', '');
     writeFileSync(join(checkout.root, 'exercises', storm), wrong);
-    const { stdout } = checkout.told('trace', '19', '--only', 'recovers');
+    const { stdout } = await checkout.told('trace', '19', '--only', 'recovers');
     expect(stdout).toContain('trace.html: a chart of recovers, violated');
     expect(readFileSync(page, 'utf8')).toMatch(/keep the server overloaded.*<svg .*successes/s);
   });
 
-  test('draws what a green exercise achieved', () => {
-    const { stdout } = checkout.told('trace', '19', '--only', 'recovers', '--from', 'solutions');
+  test('draws what a green exercise achieved', async () => {
+    const { stdout } = await checkout.told(
+      'trace',
+      '19',
+      '--only',
+      'recovers',
+      '--from',
+      'solutions',
+    );
     expect(stdout).toContain('trace.html: a chart of recovers, holds');
     expect(readFileSync(page, 'utf8')).toMatch(/outage lasts \d+ s.*over after 61 s.*<svg /s);
   });
 
-  test('draws the chart of a passing run that is too long for a diagram', () => {
-    const { stdout } = checkout.told('trace', '23', '--only', 'one-minute', '--from', 'solutions');
+  test('draws the chart of a passing run that is too long for a diagram', async () => {
+    const { stdout } = await checkout.told(
+      'trace',
+      '23',
+      '--only',
+      'one-minute',
+      '--from',
+      'solutions',
+    );
     expect(stdout).toContain('trace.html: a chart of one-minute, holds');
     expect(readFileSync(page, 'utf8')).toMatch(/<svg .*servers know.*>s20</s);
   });
 
-  test('draws an example if all is well', () => {
-    const { exitCode, stdout } = checkout.told('trace', '01', '--from', 'solutions');
+  test('draws an example if all is well', async () => {
+    const { exitCode, stdout } = await checkout.told('trace', '01', '--from', 'solutions');
     expect(stdout).toMatch(/trace\.html: \d+ events of [\w-]+, holds/);
     expect(exitCode).toBe(0);
   });
 
-  test("says that there's nothing to draw", () => {
+  test("says that there's nothing to draw", async () => {
     rmSync(page);
-    const { exitCode, stdout } = checkout.told('trace', '01');
+    const { exitCode, stdout } = await checkout.told('trace', '01');
     expect(stdout).toBe(
       " Nothing to draw yet: no run gets past the steps that you haven't written yet.\n Next: npm test 01\n",
     );
@@ -203,8 +217,8 @@ describe('the page', () => {
     });
 
     test('at any size, no words of a real failure overlap or are cut off', async () => {
-      checkout.told('mistake', '11', 'commits more than it has checked');
-      checkout.told('trace', '11', '--from', '.kata/mistake', '--only', 'committed');
+      await checkout.told('mistake', '11', 'commits more than it has checked');
+      await checkout.told('trace', '11', '--from', '.kata/mistake', '--only', 'committed');
       const page = await browser.newPage();
       for (const [width, height] of [
         [1280, 720],
@@ -236,7 +250,7 @@ describe('the page', () => {
     });
 
     test('a failure is accessible, as a summary and as a whole run with its folds open', async () => {
-      checkout.told('mistake', '11', 'commits more than it has checked');
+      await checkout.told('mistake', '11', 'commits more than it has checked');
       const page = await openTrace('11', '--from', '.kata/mistake', '--only', 'committed');
       expect(await findBarriersInEachView(page)).toEqual([]);
       await page.keyboard.press('w');
@@ -245,7 +259,7 @@ describe('the page', () => {
     });
 
     test('a failure that is told in turns is accessible', async () => {
-      checkout.told('mistake', '22', 'does not save its vote');
+      await checkout.told('mistake', '22', 'does not save its vote');
       const page = await openTrace('22', '--from', '.kata/mistake', '--only', 'any-order');
       expect(await page.locator('.turn:visible').count()).toBe(1);
       expect(await findBarriersInEachView(page)).toEqual([]);
@@ -395,7 +409,7 @@ let tab: Page;
 
 /** Runs `npm run trace`, and opens its page until the test ends. */
 async function openTrace(...args: readonly string[]): Promise<Page> {
-  expect(checkout.told('trace', ...args).exitCode).toBe(0);
+  expect((await checkout.told('trace', ...args)).exitCode).toBe(0);
   const page = await browser.newPage();
   onTestFinished(() => page.close());
   await page.goto(pathToFileURL(join(checkout.root, '.kata/trace.html')).href);
@@ -441,7 +455,7 @@ async function browse(
   return { ...seen, problems: [...problems, ...asked] };
 }
 
-test('a green project has its scorecard drawn', () => {
-  expect(checkout.told('trace', '23', '--from', 'solutions').exitCode).toBe(0);
+test('a green project has its scorecard drawn', async () => {
+  expect((await checkout.told('trace', '23', '--from', 'solutions')).exitCode).toBe(0);
   expect(checkout.read('.kata', 'trace.html')).toContain('<table class="scorecard"');
 });

@@ -17,19 +17,19 @@ function edit(file: string, from: string, to: string): void {
 
 // Each test goes on where the one before has ended.
 
-test('half an exercise says what it lacks, and breaks nothing else', () => {
+test('half an exercise says what it lacks, and breaks nothing else', async () => {
   mkdirSync(join(checkout.root, 'exercises/99-prices'));
-  expect(checkout.told('verify', '99').said).toContain(
+  expect(checkout.spawned(['verify', '99']).said).toContain(
     'solutions/99-prices/prices.ts: the solution.',
   );
-  expect(checkout.told('verify', '99', '--fix').said).toContain('Next: make them yours');
-  expect(checkout.told('test', '99').said).toContain('Next: npm run verify 99');
-  expect(checkout.told('test', '01', '--from', 'solutions').exitCode).toBe(0);
+  expect(checkout.spawned(['verify', '99', '--fix']).said).toContain('Next: make them yours');
+  expect((await checkout.told('test', '99')).said).toContain('Next: npm run verify 99');
+  expect((await checkout.told('test', '01', '--from', 'solutions')).exitCode).toBe(0);
 });
 
 test('a part of the answer without its private stays out of the stub', () => {
   edit('solutions/99-prices/prices.ts', 'private newest', 'newest');
-  expect(checkout.told('verify', '99', '--fix').said).toContain('It would give away `newest`');
+  expect(checkout.spawned(['verify', '99', '--fix']).said).toContain('It would give away `newest`');
   expect(() => checkout.read('exercises/99-prices/prices.ts')).toThrow('ENOENT');
   edit('solutions/99-prices/prices.ts', '  newest = 0', '  private newest = 0');
 });
@@ -38,7 +38,7 @@ test('the example passes, the sums are right, and an attempt in the stub is kept
   const row = '| 0:55 | 30      | [01 ';
   edit('docs/teaching/four-days.md', row, `| 0:00 | 7 | Break |\n${row}`);
   writeFileSync(join(checkout.root, 'exercises/99-prices/prices.ts'), '// my attempt\n');
-  const { said } = checkout.told('verify', '99', '--fix');
+  const { said } = checkout.spawned(['verify', '99', '--fix']);
   expect(said).toMatch(/npm run restore 99 001 .* \d+ passed, 0 failed/);
   expect(checkout.read('.kata/attempts/001/99-prices/prices.ts')).toBe('// my attempt\n');
   const sum = exercises().reduce((all, { minutes }) => all + minutes, 0);
@@ -69,21 +69,21 @@ test('the example with tables passes, with warnings for a false that means "hold
     'export class',
     "export const n: number = '';\nexport class",
   );
-  const { said, exitCode } = checkout.told('verify', '99', '--fix');
+  const { said, exitCode } = checkout.spawned(['verify', '99', '--fix']);
   expect(said).toMatch(/Warning: .* monotonicReads returned false/);
   expect(said).toContain('Warning: exercises/23-gossip has type errors');
   expect(exitCode, said).toBe(0);
 });
 
-test('a slip in a subfolder of checks/ fails, with its place', () => {
+test('a slip in a subfolder of checks/ fails, with its place', async () => {
   mkdirSync(join(checkout.root, ROWS, '..'), { recursive: true });
   const rows = "export const someRows = () => [row('office sends 1'), row('shop gets 1')];\n";
   writeFileSync(join(checkout.root, ROWS), `import { row } from '#harness';\n\n${rows}`);
   edit(TEST, "'./prices.ts';", "'./prices.ts';\nimport { someRows } from './checks/more/rows.ts';");
   edit(TEST, '3`),', '3`),\n  prices.random(2, someRows),');
-  expect(checkout.told('test', '99', '--from', 'solutions').exitCode).toBe(0);
+  expect((await checkout.told('test', '99', '--from', 'solutions')).exitCode).toBe(0);
   edit(ROWS, 'shop', 'sho');
-  const { said, exitCode } = checkout.told('verify', '99');
+  const { said, exitCode } = checkout.spawned(['verify', '99']);
   expect(said).toContain(SLIP);
   expect(exitCode).toBe(1);
 });
@@ -93,7 +93,7 @@ test('with the verbs and the brief of an older release, that slip is a warning',
     `(run, line) => verbs[${nth}]!.play(run, { ...line, version: Number(line.what) } as never)`;
   edit(TEST, '  verbs,', `  verbs: {\n    sends: ${plain(0)},\n    gets: ${plain(1)},\n  },`);
   edit('exercises/99-prices/README.md', 'slips: fail\n', '');
-  const { said, exitCode } = checkout.told('verify', '99');
+  const { said, exitCode } = checkout.spawned(['verify', '99']);
   expect(said).toContain(`Warning: ${SLIP}`);
   expect(exitCode, said).toBe(0);
 });
@@ -104,7 +104,7 @@ test('a change to a written part is noticed, and the message says where the fact
   // That spares the time of the checks.
   rmSync(join(checkout.root, 'exercises/99-prices/prices.ts'));
   rmSync(join(checkout.root, 'solutions/99-prices/told.json'));
-  const { said, exitCode } = checkout.told('verify', '99');
+  const { said, exitCode } = checkout.spawned(['verify', '99']);
   expect(said).toContain(
     'the table of guarantees. That is written from exercises/99-prices/prices.test.ts.',
   );
@@ -113,12 +113,14 @@ test('a change to a written part is noticed, and the message says where the fact
 });
 
 test('--runs says which run catches which mistake', () => {
-  const { said, exitCode } = checkout.told('verify', '01', '--runs');
+  const { said, exitCode } = checkout.spawned(['verify', '01', '--runs']);
   expect(exitCode).toBe(0);
   expect(said).toMatch(/ 2 \d+ 3 1 longLife /);
   expect(said).toContain('✗· does not count letters to itself');
   expect(said).toContain('·✗ keeps its time in 32 bits');
-  expect(checkout.told('verify', '--runs').said).toContain('Next: npm run verify 05 -- --runs');
+  expect(checkout.spawned(['verify', '--runs']).said).toContain(
+    'Next: npm run verify 05 -- --runs',
+  );
 });
 
 test('--changed finds what only a slow test sees, and says what it left out', () => {
@@ -130,7 +132,7 @@ test('--changed finds what only a slow test sees, and says what it left out', ()
   // It's a link here, and .gitignore only has the folder.
   save(join(checkout.root, '.git/info/exclude'), 'node_modules');
   edit('solutions/01-lamport-clock/told.json', '"sentence": "', '"sentence": "Outdated. ');
-  const { said } = checkout.told('verify', '--changed', '--slowest');
+  const { said } = checkout.spawned(['verify', '--changed', '--slowest']);
   expect(said).toMatch(/Changed since \w+: solutions\/01-lamport-clock\/told\.json\./);
   expect(said).toMatch(/✗ \S+mistakes\.mutation\.test\.ts > .*Outdated/);
   expect(said).toMatch(
@@ -145,7 +147,7 @@ test.each([
   ['main --changed', 'Next: npm run verify -- --changed main'],
   ['--slowest many', 'Next: npm run verify -- --slowest 30'],
 ])('%s gets a sentence and the next command', (line, said) => {
-  expect(checkout.told('verify', ...line.split(' '))).toMatchObject({
+  expect(checkout.spawned(['verify', ...line.split(' ')])).toMatchObject({
     exitCode: 2,
     said: expect.stringContaining(said),
   });

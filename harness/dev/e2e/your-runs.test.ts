@@ -23,24 +23,36 @@ p2 prepares      ·           reports x    promises
 p2 proposes x    ·           ·            ·
 `;
 
-test('without a run, it says where to get one', () => {
-  expect(checkout.told('test', '05', 'your-runs').said).toBe(
+test('without a run, it says where to get one', async () => {
+  expect((await checkout.told('test', '05', 'your-runs')).said).toBe(
     "There's no run of yours in exercises/05-single-value-paxos/mine.test.ts yet. Next: npm run catch 05 ",
   );
 });
 
-test('pasted runs hold for the solution, fail for a bug that they catch, and pass one that they miss', () => {
+test('pasted runs hold for the solution, fail for a bug that they catch, and pass one that they miss', async () => {
   paste(RUN + RUN);
-  expect(checkout.told('test', '05', 'your-runs', '--from', 'solutions').exitCode).toBe(0);
-  const caught = checkout.told('mistake', '05', 'insists on its own value', '--only', 'your-runs');
+  expect((await checkout.told('test', '05', 'your-runs', '--from', 'solutions')).exitCode).toBe(0);
+  const caught = await checkout.told(
+    'mistake',
+    '05',
+    'insists on its own value',
+    '--only',
+    'your-runs',
+  );
   expect(caught.said).toMatch(/✗ your-runs This run breaks another rule: .* p2 proposed 'y'/);
-  const missed = checkout.told('mistake', '05', 'compares rounds as text', '--only', 'your-runs');
+  const missed = await checkout.told(
+    'mistake',
+    '05',
+    'compares rounds as text',
+    '--only',
+    'your-runs',
+  );
   expect(missed.said).toContain("your-runs doesn't catch the mistake 'compares rounds as text'.");
 });
 
-test('a run that has lost its first line is no pass', () => {
+test('a run that has lost its first line is no pass', async () => {
   paste(RUN.replace(/ +a1.*\n/, ''));
-  const { said, exitCode } = checkout.told('test', '05', 'your-runs', '--from', 'solutions');
+  const { said, exitCode } = await checkout.told('test', '05', 'your-runs', '--from', 'solutions');
   expect(said).toContain('Copy run 1 from the game again, with its first line.');
   expect(exitCode).toBe(1);
 });
@@ -52,32 +64,39 @@ const mine = join(given, '..', OWN_TESTS);
 test.each([
   ['first', WRONG, RUN],
   ['second', RUN, WRONG],
-])('of two calls in the given file, the %s counts', (_, first, second) => {
+])('of two calls in the given file, the %s counts', async (_, first, second) => {
   paste(first);
   writeFileSync(given, asTest(second), { flag: 'a' });
-  const { said, exitCode } = checkout.told('test', '05', 'your-runs', '--from', 'solutions');
+  const { said, exitCode } = await checkout.told('test', '05', 'your-runs', '--from', 'solutions');
   expect(said).toContain('✗ your-runs');
   expect(exitCode).toBe(1);
 });
 
-test("the game's code works in a file of their own, also for a third run", () => {
+test("the game's code works in a file of their own, also for a third run", async () => {
   paste('');
   writeFileSync(mine, asTest(RUN, 'single-value-paxos.test.ts') + asTest(RUN) + asTest(WRONG));
-  const told = (id: string) => checkout.told('test', '05', id, '--from', 'solutions').said;
-  expect(told('your-runs')).toMatch(/✓ your-runs .*✓ your-runs:2 .*✗ your-runs:3/);
-  expect(told('your-runs:3')).toContain('✗ your-runs:3');
+  const told = async (id: string) =>
+    (await checkout.told('test', '05', id, '--from', 'solutions')).said;
+  expect(await told('your-runs')).toMatch(/✓ your-runs .*✓ your-runs:2 .*✗ your-runs:3/);
+  expect(await told('your-runs:3')).toContain('✗ your-runs:3');
 });
 
-test('a run in their own file catches a bug that the run in the given file misses', () => {
+test('a run in their own file catches a bug that the run in the given file misses', async () => {
   paste(RUN.replaceAll(/^p2.*\n/gm, ''));
   // Older games had people import this path.
   writeFileSync(mine, asTest(RUN, 'checks/figures.ts'));
-  const caught = checkout.told('mistake', '05', 'insists on its own value', '--only', 'your-runs');
+  const caught = await checkout.told(
+    'mistake',
+    '05',
+    'insists on its own value',
+    '--only',
+    'your-runs',
+  );
   expect(caught.said).toContain("p2 proposed 'y'");
   expect(caught.exitCode).toBe(0);
 });
 
-test("a guarantee's file that imports checks/figures.ts counts without vitest", () => {
+test("a guarantee's file that imports checks/figures.ts counts without vitest", async () => {
   paste('');
   writeFileSync(given, `import './${OWN_TESTS}';`, { flag: 'a' });
   writeFileSync(
@@ -86,5 +105,7 @@ test("a guarantee's file that imports checks/figures.ts counts without vitest", 
      import { drawing } from './checks/figures.ts';
      example('mine', 'It holds.', {}, () => drawing(\`${RUN}\`));`,
   );
-  expect(checkout.told('test', '05', 'mine', '--from', 'solutions').said).toContain('✓ mine');
+  expect((await checkout.told('test', '05', 'mine', '--from', 'solutions')).said).toContain(
+    '✓ mine',
+  );
 });

@@ -13,6 +13,7 @@ import { createHash } from 'node:crypto';
 import { tmpdir } from 'node:os';
 import { join, relative, sep } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
+import { environment, oncePerCommand } from '../../base/invocation.js';
 import { ROOT, STATE_DIR } from '../system/paths.js';
 import { remove } from '../../base/platform/files.js';
 
@@ -30,12 +31,8 @@ const NOT_COMPILED = /\.test\.ts$|[\\/](browser|dev[\\/](checks|e2e))[\\/]/;
  * @throws ERR_MODULE_NOT_FOUND if the packages aren't installed
  */
 export function ensureCompiled() {
-  return (shared[KNOWN] ??= find());
+  return oncePerCommand(`compiled harness of ${ROOT}`, find);
 }
-
-// This file runs twice in a command: as it is, and compiled.
-const KNOWN = Symbol.for('kata: compiled');
-const shared = /** @type {Record<symbol, Promise<string>>} */ (/** @type {unknown} */ (globalThis));
 
 async function find() {
   const folder = compiledFolder(ROOT);
@@ -66,7 +63,7 @@ function compile(/** @type {readonly string[]} */ sources, /** @type {string} */
   const { status, stderr } = spawnSync(process.execPath, [compiler, own], {
     input: JSON.stringify(sources),
     encoding: 'utf8',
-    env: { ...process.env, ...FRUGAL },
+    env: { ...environment(), ...FRUGAL },
   });
   if (status !== 0) {
     const code = /^E[A-Z_]+(?= )/m.exec(stderr)?.[0];

@@ -26,7 +26,7 @@ export function attemptsFolder(from: string, standing: string): string {
   if (path === undefined) {
     if (/^(\.[\\/])?solutions\b/.test(from)) needSolutions();
     const what = from.endsWith('.ts') ? 'file' : 'folder';
-    throw new UserError(`There is no ${what} ${resolve(standing, from)}.`, NEXT);
+    throw new UserError(`There is no ${what} ${resolve(standing, from)}.`, nextCommand());
   }
   const isFolder = statSync(path).isDirectory();
   for (const candidate of isFolder ? [join(path, 'exercises'), path] : []) {
@@ -35,10 +35,10 @@ export function attemptsFolder(from: string, standing: string): string {
   }
   const place = placeOf(path);
   if (place !== undefined) return place.folder ?? folderFor(place.exercise, path);
-  if (isFolder) throw new UserError(`${path} doesn't have any exercises in it.`, NEXT);
+  if (isFolder) throw new UserError(`${path} doesn't have any exercises in it.`, nextCommand());
   throw new UserError(
     `${basename(path)} isn't a folder, and isn't named like an exercise's file, such as lamport-clock.ts.`,
-    NEXT,
+    nextCommand(),
   );
 }
 
@@ -78,8 +78,10 @@ function reading<T>(path: string, read: () => T): T {
   try {
     return read();
   } catch {
-    throw new UserError(`${path} can't be read. Check its permissions.`, NEXT);
+    throw new UserError(`${path} can't be read. Check its permissions.`, nextCommand());
   }
 }
 
-const NEXT = hasSolutions() ? 'npm test -- --from solutions' : 'npm test';
+function nextCommand(): string {
+  return hasSolutions() ? 'npm test -- --from solutions' : 'npm test';
+}

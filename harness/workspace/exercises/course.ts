@@ -1,5 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { environment } from '../../base/invocation.js';
 import { savedText } from '../../attempt/saved-text.ts';
 import { COURSE_FILE } from '../../base/hand-out.js';
 import { UserError } from '../../base/user-error.js';
@@ -38,7 +39,7 @@ export function course(root = ROOT): Course {
   const file = join(root, COURSE_FILE);
   const all = exercises().filter(({ folder }) => existsSync(join(root, folder)));
   // `npm run verify` tests the kata, whatever this instructor teaches.
-  if (process.env['KATA_NO_COURSE'] === root) return curriculum(all);
+  if (environment()['KATA_NO_COURSE'] === root) return curriculum(all);
   if (!existsSync(file) && existsSync(`${file}.txt`))
     throw new UserError(
       `${COURSE_FILE}.txt has .txt twice, though Windows may show only one.`,

@@ -1,5 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { printError } from '../../base/invocation.js';
 import {
   loadTour,
   playTourJob,
@@ -38,7 +39,7 @@ export async function goodRunOf(exercise: Exercise): Promise<TourOnPage | GoodRu
   if (watch === '' && tourFile(exercise) !== undefined) {
     const tour = await recordTour(exercise).catch(() => undefined);
     if (tour !== undefined) return tour;
-    process.stderr.write(
+    printError(
       `Left out ${folder}/tour.ts, which doesn't play. To see why: npm run verify ${numberOf(exercise)}\n`,
     );
   }
@@ -98,10 +99,7 @@ export async function withoutSolution(run: TourOnPage | GoodRun): Promise<TourOn
   for (const each of run.switches ?? []) {
     const { replays } = await playSwitch(run, each);
     if (replays) switches.push({ ...each, edit: undefined, lines: undefined, recorded: replays });
-    else
-      process.stderr.write(
-        `Left out "${each.flaw}", whose moves don't win. To see why: npm run verify\n`,
-      );
+    else printError(`Left out "${each.flaw}", whose moves don't win. To see why: npm run verify\n`);
   }
   return { script: run.script, recording: run.recording, switches };
 }

@@ -1,5 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { relative } from 'node:path';
+import { printError } from '../../base/invocation.js';
 import { savedText } from '../../attempt/saved-text.ts';
 import { Distrust } from '../../base/git.js';
 import { UserError } from '../../base/user-error.js';
@@ -44,7 +45,7 @@ export function unwrittenStub(exercise: Exercise): string {
     return stubInGit(exercise, '');
   } catch (error) {
     if (error instanceof Distrust)
-      process.stderr.write(
+      printError(
         `${error.message}\nSo ${exercise.id} is taken as it is, not as its stub.\nNext: ${error.next}\n`,
       );
     if (error instanceof UserError) return text;

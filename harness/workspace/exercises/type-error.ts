@@ -1,6 +1,7 @@
 import { execFile } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
+import { environment } from '../../base/invocation.js';
 import { type CompilerError, likelyCause, type TypeErrorIn } from '../../attempt/type-errors.ts';
 import { remove } from '../../base/platform/files.js';
 import { ROOT } from '../system/paths.js';
@@ -45,7 +46,9 @@ async function compilerOn(attempt: string): Promise<string> {
   writeFileSync(join(folder, 'tsconfig.json'), JSON.stringify(attemptConfig(attempt)));
   const args = [join(ROOT, 'node_modules/typescript/bin/tsc'), '-p', folder, '--pretty', 'false'];
   return new Promise<string>((done) => {
-    execFile(process.execPath, args, { timeout: TIMEOUT_MS }, (_, said) => done(said));
+    execFile(process.execPath, args, { env: environment(), timeout: TIMEOUT_MS }, (_, said) =>
+      done(said),
+    );
   }).finally(() => remove(folder));
 }
 

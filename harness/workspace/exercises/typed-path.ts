@@ -1,18 +1,19 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { join, parse, relative, resolve } from 'node:path';
+import { environment, invocation } from '../../base/invocation.js';
 import { quoted } from '../terminal/quoted.ts';
 import { tried } from '../system/tried.ts';
 
 /** The folder in which the command was typed. npm itself changes to the root of the checkout. */
 export function workingDirectory(): string {
-  return process.env['INIT_CWD'] ?? process.cwd();
+  return environment()['INIT_CWD'] ?? process.cwd();
 }
 
 /** What follows `--from` on the command line. It has a say in which exercise is meant, whatever the command. */
 export function fromAsTyped(): string | undefined {
-  const [, from] = /^--from[\n=](.*)/m.exec(process.argv.join('\n')) ?? [];
-  return from ?? process.env['npm_config_from'];
+  const [, from] = /^--from[\n=](.*)/m.exec(invocation().argv.join('\n')) ?? [];
+  return from ?? environment()['npm_config_from'];
 }
 
 /** A path, absolute or as it was typed, the way a printed command names it: short, and ready to paste. */

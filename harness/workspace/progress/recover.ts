@@ -1,6 +1,7 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
+import { printError } from '../../base/invocation.js';
 import { exercisesAndOutages } from '../exercises/catalog.ts';
 import { isRunning } from '../../base/platform/signals.js';
 import { STATE_DIR } from '../system/paths.js';
@@ -17,7 +18,7 @@ export async function recover(): Promise<void> {
     try {
       await clearUp(path);
     } catch (error) {
-      process.stderr.write(`\n ${STUCK}\n (${(error as Error).message})\n ${LIST}\n`);
+      printError(`\n ${STUCK}\n (${(error as Error).message})\n ${LIST}\n`);
     }
   }
 }
@@ -36,7 +37,7 @@ async function clearUp(folder: string): Promise<void> {
       forgetFailure(exercise);
     }
     const where = offer(sortOut(plan, planned)) || ` ${NOT_MOVED}\n`;
-    process.stderr.write(
+    printError(
       `\n ${plan.command} was stopped halfway. Nothing is lost.\n${where} To finish it: ${plan.command}\n`,
     );
   }

@@ -22,8 +22,8 @@ appendFileSync(
   it('small', () => fc.assert(fc.property(fc.nat(), (n) => (console.log('n', n), n < 7)), kataOptions()));`,
 );
 
-test('ordinary tests are listed, and leave the mark alone', () => {
-  const { said, exitCode } = kata.told('test', '17');
+test('ordinary tests are listed, and leave the mark alone', async () => {
+  const { said, exitCode } = await kata.told('test', '17');
   expect(exitCode).toBe(1);
   expect(said).toContain('✓ it:waits holds ✗ it:unmet error');
   expect(said).toContain('skipped: 1.');
@@ -33,13 +33,13 @@ test('ordinary tests are listed, and leave the mark alone', () => {
   expect(said).not.toContain('elsewhere');
 });
 
-test('a property that returns false shows its counterexample, and the output of that last', () => {
-  const { said } = kata.told('test', '17', 'it:small');
+test('a property that returns false shows its counterexample, and the output of that last', async () => {
+  const { said } = await kata.told('test', '17', 'it:small');
   expect(said).toContain('The property returned false. Counterexample: 7');
   expect(said).toMatch(/failing case \(the last lines\):.* n 7 Again/);
 });
 
-test('a test that loops and a file that does not load are named, and the others still run', () => {
+test('a test that loops and a file that does not load are named, and the others still run', async () => {
   const folder = join(kata.root, 'exercises/01-lamport-clock');
   writeFileSync(join(folder, 'bad.test.ts'), 'it(;');
   writeFileSync(
@@ -49,7 +49,7 @@ test('a test that loops and a file that does not load are named, and the others 
     it('ticks', () => expect(new LamportClock('a').tick().time).toBe(1));`,
   );
   const [result] = JSON.parse(
-    kata.told('test', '01', '--json', '--from', 'solutions').stdout,
+    (await kata.told('test', '01', '--json', '--from', 'solutions')).stdout,
   ).exercises;
   expect(result).toMatchObject({ verdict: 'error', points: 100 });
   expect(result.guarantees.slice(-3)).toMatchObject([
@@ -59,7 +59,7 @@ test('a test that loops and a file that does not load are named, and the others 
   ]);
 });
 
-test('a table and a setup that call an unwritten step hide no guarantee', () => {
+test('a table and a setup that call an unwritten step hide no guarantee', async () => {
   appendFileSync(
     join(kata.root, 'exercises/01-lamport-clock/lamport-clock.test.ts'),
     `import * as all from 'vitest';
@@ -67,19 +67,23 @@ test('a table and a setup that call an unwritten step hide no guarantee', () => 
     const { time } = new LamportClock('a').tick();
     it.each([new LamportClock('a').tick()])('stamp', () => {});`,
   );
-  expect(kata.told('test', '01', 'own-events').said).toContain('own-events 0/10 to do');
+  expect((await kata.told('test', '01', 'own-events')).said).toContain('own-events 0/10 to do');
 });
 
-test("a stranger's code meets neither their tests nor ours", () => {
+test("a stranger's code meets neither their tests nor ours", async () => {
   const folder = join(kata.root, 'theirs/17-version-vectors');
   mkdirSync(folder, { recursive: true });
   writeFileSync(join(folder, 'version-vectors.ts'), kata.read(`solutions/${name}.ts`));
   writeFileSync(join(folder, 'their.test.ts'), "it('fails', () => expect(1).toBe(2));");
-  expect(kata.told('test', '17', '--from', 'theirs').exitCode).toBe(0);
-  expect(kata.told('test', '17', 'it:fails', '--from', 'theirs').said).toContain('no guarantee');
+  expect((await kata.told('test', '17', '--from', 'theirs')).exitCode).toBe(0);
+  expect((await kata.told('test', '17', 'it:fails', '--from', 'theirs')).said).toContain(
+    'no guarantee',
+  );
 });
 
-test('a syntax error in the tests names their file', () => {
+test('a syntax error in the tests names their file', async () => {
   appendFileSync(tests, 'it(;');
-  expect(kata.told('test', '17').said).toMatch(/can't be loaded.*version-vectors\.test\.ts:\d+/);
+  expect((await kata.told('test', '17')).said).toMatch(
+    /can't be loaded.*version-vectors\.test\.ts:\d+/,
+  );
 });

@@ -1,6 +1,7 @@
 import { type ChildProcess, fork } from 'node:child_process';
 import { basename, resolve } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
+import { environment } from '../../base/invocation.js';
 import { YOUR_RUNS } from '../../engine/contracts/game.ts';
 import { DEFAULT_SEED } from '../../engine/guarantee/guarantee.ts';
 import type { JudgeOptions, Outcome } from '../../engine/guarantee/marking/judge.ts';
@@ -12,6 +13,7 @@ import type { Exercise } from '../exercises/catalog.ts';
 import { filesOfTests } from '../exercises/compiled-tests.ts';
 import { listedGuarantees } from '../exercises/listed-guarantees.ts';
 import { ownTestFiles } from '../exercises/own-test-files.ts';
+import { ROOT } from '../system/paths.js';
 import { makeTemporaryFolder } from '../system/temporary-folder.ts';
 import { isPlain, width } from '../terminal/plain.ts';
 import { visible } from '../terminal/visible.ts';
@@ -168,7 +170,8 @@ async function runInProcess(
   const folder = makeTemporaryFolder();
   const env = { TMPDIR: folder, TEMP: folder, KATA_OWN_TESTS: JSON.stringify(task) };
   const child = fork(await programFile('ownTests'), {
-    env: { ...process.env, ...env },
+    cwd: ROOT,
+    env: { ...environment(), ...env },
     execArgv: [],
     stdio: ['ignore', 'ignore', task.debugPort === undefined ? 'ignore' : 'inherit', 'ipc'],
     killSignal: 'SIGKILL',

@@ -1,8 +1,10 @@
 import { type ChildProcess, fork } from 'node:child_process';
 import type { Socket } from 'node:net';
 import { availableParallelism } from 'node:os';
+import { environment } from '../../base/invocation.js';
 import type { Sandbox } from './sandbox.ts';
 import { programFile, PROGRAMS } from '../build/programs.js';
+import { ROOT } from '../system/paths.js';
 
 // Node takes a tenth of a second to start. This file imports little, so that the processes which run an attendee's code
 // can start while a command is still loading itself.
@@ -17,12 +19,14 @@ export async function preforkFor([name, ...args]: readonly string[]): Promise<vo
   const isOwn = !args.includes('--from') || args.includes('solutions');
   const count = isEtcd ? 3 : name === 'test' && isOwn ? poolSize() : 0;
   const program = isEtcd ? 'participant' : 'judgeWorker';
-  for (let i = 0; i < count; i++) keepPreforked(await startProcess(program, true), program);
+  // An earlier command in this process may have left some.
+  const waiting = preforked.filter((each) => each.program === program).length;
+  for (let i = waiting; i < count; i++) keepPreforked(await startProcess(program, true), program);
 }
 
 /** The number of processes for one exercise. More would need over 400 MB. */
 export function poolSize(): number {
-  return Number(process.env['KATA_PROCESSES']) || Math.min(availableParallelism(), 4);
+  return Number(environment()['KATA_PROCESSES']) || Math.min(availableParallelism(), 4);
 }
 
 /** Keeps an idle child for the next task. It doesn't keep this process from ending. */
@@ -53,9 +57,10 @@ export async function startProcess(
   const entry = await programFile('startBundle');
   const execArgv = [...(sandbox?.execArgv ?? []), ...NODE_OPTIONS_FOR_ATTEMPTS];
   // Company laptops have this variable. Node then reads certificates first, which triples the time that it takes to start.
-  const { NODE_EXTRA_CA_CERTS: _, ...offline } = process.env;
-  const env = program === 'judgeWorker' ? offline : process.env;
+  const { NODE_EXTRA_CA_CERTS: _, ...offline } = environment();
+  const env = program === 'judgeWorker' ? offline : environment();
   const child = fork(entry, [PROGRAMS[program]], {
+    cwd: ROOT,
     env,
     ...sandbox,
     execArgv,
@@ -70,6 +75,17 @@ export function endWithThisProcess(child: ChildProcess): void {
   alive.add(child);
   // Whoever waits for it hears that it's closed.
   child.on('error', () => {}).once('close', () => alive.delete(child));
+}
+
+/** Kills all processes that would otherwise end with this one, and waits until they're gone. */
+export async function endProcesses(): Promise<void> {
+  preforked.length = 0;
+  for (const child of alive) {
+    for (const handle of handlesOf(child)) handle?.ref();
+    // A child only closes when its output has been read to the end.
+    for (const stream of [child.stdout, child.stderr]) stream?.resume();
+    await new Promise((resolve) => child.once('close', resolve).kill('SIGKILL'));
+  }
 }
 
 /** The handles of a child that keep our event loop alive. */

@@ -2,6 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { dirname, join, normalize } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { environment } from '../../base/invocation.js';
 import { ensureCompiled } from '../build/compiled.js';
 import { ROOT } from '../system/paths.js';
 import { isSamePath } from '../../base/platform/real-path.js';
@@ -39,7 +40,7 @@ export async function sandboxes(): Promise<readonly Sandbox[]> {
     '--no-warnings',
     ...readable.map((path) => `--allow-fs-read=${path}`),
   ];
-  const { PATH, SystemRoot } = process.env;
+  const { PATH, SystemRoot } = environment();
   const node = process.execPath;
   const start = ([execPath = '', ...args]: readonly string[], sentences: string): Sandbox => ({
     execPath,

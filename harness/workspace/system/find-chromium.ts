@@ -1,11 +1,12 @@
 import { existsSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
+import { environment } from '../../base/invocation.js';
 
 /** The path of Chromium, Chrome or Edge on this machine. `KATA_CHROMIUM` can name another one. */
 export function findChromium(): string | undefined {
-  const asked = process.env['KATA_CHROMIUM'];
+  const asked = environment()['KATA_CHROMIUM'];
   if (asked !== undefined && asked !== '') return existsSync(asked) ? asked : undefined;
-  const folders = (process.env['PATH'] ?? '').split(delimiter).filter((folder) => folder !== '');
+  const folders = (environment()['PATH'] ?? '').split(delimiter).filter((folder) => folder !== '');
   const named = NAMES.flatMap((name) => folders.map((folder) => join(folder, name)));
   return [...named, ...(PLACES[process.platform] ?? [])].find((place) => existsSync(place));
 }

@@ -1,10 +1,12 @@
 import { spawnSync } from 'node:child_process';
+import { environment } from '../../base/invocation.js';
 import { ROOT } from './paths.js';
 
 /** The address where people find this repository, or a hand-out, or '' if git has no remote for it. */
 export function repository(root = ROOT): string {
   const { stdout } = spawnSync('git', ['remote', 'get-url', 'origin'], {
     cwd: root,
+    env: environment(),
     encoding: 'utf8',
   });
   return webAddress((stdout ?? '').trim());

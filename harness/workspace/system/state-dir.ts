@@ -1,5 +1,6 @@
 import { mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { environment } from '../../base/invocation.js';
 import { STATE_DIR } from './paths.js';
 import { writeAtomically } from './write-atomically.ts';
 import { removeFile } from '../../base/platform/files.js';
@@ -32,7 +33,7 @@ export function forget(name: string): void {
 
 /** Changes `.kata`, except in the project's own tests. If `.kata` can't be written, everything still works. */
 function change(how: () => void): void {
-  if (process.env['KATA_FORGETS']) return;
+  if (environment()['KATA_FORGETS']) return;
   try {
     how();
   } catch {

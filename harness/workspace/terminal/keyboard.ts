@@ -1,4 +1,5 @@
 import { createInterface, emitKeypressEvents } from 'node:readline';
+import { invocation } from '../../base/invocation.js';
 import { interrupt } from '../../base/platform/signals.js';
 
 /** The keyboard, read key by key. */
@@ -10,12 +11,12 @@ export interface KeyReader {
 
 /** Whether somebody can press a key, and see what it does. */
 export function isTerminal(): boolean {
-  return process.stdin.isTTY === true && process.stdout.isTTY === true;
+  return invocation().stdin.isTTY === true && invocation().stdout.isTTY === true;
 }
 
 /** The line that somebody types. Undefined after Ctrl-D, and after Ctrl-C unless that is `interrupted`'s job. */
 export function answerTo(question: string, interrupted?: () => void): Promise<string | undefined> {
-  const asking = createInterface({ input: process.stdin, output: process.stdout });
+  const asking = createInterface({ input: invocation().stdin, output: invocation().stdout });
   if (interrupted !== undefined) asking.once('SIGINT', interrupted);
   return new Promise<string | undefined>((resolve) => {
     asking.once('close', () => resolve(undefined)).question(question, resolve);
@@ -34,7 +35,7 @@ export function readKeys<Key extends string>(
   known: readonly Key[],
   pressed: (key: Key) => void,
 ): KeyReader {
-  const { stdin } = process;
+  const { stdin } = invocation();
   const listen = (
     typed: string | undefined,
     // Punctuation has no name.

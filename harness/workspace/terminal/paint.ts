@@ -1,4 +1,5 @@
 import { Chalk, type ChalkInstance } from 'chalk';
+import { environment, invocation } from '../../base/invocation.js';
 import { isPlain } from './plain.ts';
 
 /**
@@ -6,9 +7,9 @@ import { isPlain } from './plain.ts';
  * nothing is lost without them.
  */
 export function paint(): ChalkInstance {
-  const { FORCE_COLOR, NO_COLOR } = process.env;
+  const { FORCE_COLOR, NO_COLOR } = environment();
   const isWanted = (NO_COLOR === undefined || NO_COLOR === '') && !isPlain();
-  const isOn = isWanted && (process.stdout.isTTY === true || (FORCE_COLOR ?? '0') !== '0');
+  const isOn = isWanted && (invocation().stdout.isTTY === true || (FORCE_COLOR ?? '0') !== '0');
   return new Chalk({ level: isOn ? 1 : 0 });
 }
 

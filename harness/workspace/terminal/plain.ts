@@ -1,13 +1,14 @@
+import { environment, invocation } from '../../base/invocation.js';
 import { withQuotedDashes } from './quoted.ts';
 
 /** Whether `--plain` was asked for. */
 export function isPlain(): boolean {
-  return (process.env['KATA_PLAIN'] ?? '') !== '';
+  return (environment()['KATA_PLAIN'] ?? '') !== '';
 }
 
 /** Characters in a line: those of the terminal, at most 80. For a pipe it's 80. */
 export function width(): number {
-  return Math.max(NARROWEST, Math.min(WIDEST, process.stdout.columns || WIDEST));
+  return Math.max(NARROWEST, Math.min(WIDEST, invocation().stdout.columns || WIDEST));
 }
 
 /**
@@ -16,11 +17,11 @@ export function width(): number {
  */
 export function speakPlainly(args: readonly string[]): readonly string[] {
   // Without two dashes before it, npm takes it for a setting of its own.
-  const asked = args.includes(PLAIN) || process.env['npm_config_plain'] === 'true';
-  if (asked) process.env['KATA_PLAIN'] = '1';
+  const asked = args.includes(PLAIN) || environment()['npm_config_plain'] === 'true';
+  if (asked) environment()['KATA_PLAIN'] = '1';
   const forPrograms = args.includes('--json') || args.includes('--classroom');
-  for (const stream of [process.stdout, process.stderr]) {
-    if (forPrograms && stream === process.stdout) continue;
+  for (const stream of [invocation().stdout, invocation().stderr]) {
+    if (forPrograms && stream === invocation().stdout) continue;
     if (isPlain() || (stream.isTTY && !showsUnicode())) through(stream, asciiAroundPaths);
     if (process.platform === 'win32') through(stream, withQuotedDashes);
   }
@@ -29,12 +30,12 @@ export function speakPlainly(args: readonly string[]): readonly string[] {
 
 /** Whether characters beyond ASCII may be printed. */
 export function showsMore(): boolean {
-  return !isPlain() && (!process.stdout.isTTY || showsUnicode());
+  return !isPlain() && (!invocation().stdout.isTTY || showsUnicode());
 }
 
 /** Without a locale it does: containers often have none, and modern terminals. */
 function showsUnicode(): boolean {
-  const { LC_ALL, LC_CTYPE, LANG } = process.env;
+  const { LC_ALL, LC_CTYPE, LANG } = environment();
   const locale = LC_ALL || LC_CTYPE || LANG || 'UTF-8';
   return process.platform === 'win32' || /utf-?8/i.test(locale);
 }

@@ -1,3 +1,4 @@
+import { environment } from '../../base/invocation.js';
 import { spelled } from './visible.ts';
 
 /**
@@ -34,7 +35,7 @@ export function withQuotedDashes(text: string, platform = process.platform): str
 
 /** Git Bash sets MSYSTEM. */
 function hasUnixShell(platform: NodeJS.Platform): boolean {
-  return platform !== 'win32' || process.env['MSYSTEM'] !== undefined;
+  return platform !== 'win32' || environment()['MSYSTEM'] !== undefined;
 }
 
 /** An npm command up to its first two dashes. Those of a `git checkout` later in the line aren't npm's. */

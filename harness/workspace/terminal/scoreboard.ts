@@ -1,9 +1,11 @@
+import { invocation } from '../../base/invocation.js';
+
 /**
  * Lines that stay, as in any log, and below them a few that are drawn again in place. Nothing is cleared, so
  * nothing flickers, and you can scroll back to what was said.
  */
 export class Scoreboard {
-  readonly #out = process.stdout;
+  readonly #out = invocation().stdout;
   readonly #resized = (): void => this.#afresh();
   #waiting: string[] = [];
   #drawn: readonly string[] = [];

@@ -1,10 +1,11 @@
+import { environment, invocation, print } from '../../base/invocation.js';
 import type { WindowSize } from '../../engine/story/window-size.ts';
 import { isPlain } from './plain.ts';
 
 /** The size of the terminal. Undefined if text should just scroll: in a pipe, or for a screen reader. */
 export function windowSize(): WindowSize | undefined {
-  const { isTTY, rows, columns } = process.stdout;
-  if (!isTTY || isPlain() || process.env['TERM'] === 'dumb') return undefined;
+  const { isTTY, rows, columns } = invocation().stdout;
+  if (!isTTY || isPlain() || environment()['TERM'] === 'dumb') return undefined;
   return { rows: rows || 24, columns: columns || 80 };
 }
 
@@ -13,7 +14,7 @@ export class Window {
   #draw: ((room: WindowSize) => readonly string[]) | undefined;
   readonly #redraw = (): void => {
     const lines = this.#draw?.(windowSize() as WindowSize) ?? [];
-    process.stdout.write(`${BEGIN}${lines.map((line) => CLEAR_LINE + line).join('\n')}${END}`);
+    print(`${BEGIN}${lines.map((line) => CLEAR_LINE + line).join('\n')}${END}`);
   };
 
   get isOpen(): boolean {
@@ -23,8 +24,8 @@ export class Window {
   /** Shows these lines, and asks for them again when the size changes. */
   show(draw: (room: WindowSize) => readonly string[]): void {
     if (!this.isOpen) {
-      process.stdout.write(OPEN);
-      process.stdout.on('resize', this.#redraw);
+      print(OPEN);
+      invocation().stdout.on('resize', this.#redraw);
       // Before those that say goodbye.
       for (const event of ENDS) (process as NodeJS.EventEmitter).prependListener(event, this.close);
     }
@@ -35,9 +36,9 @@ export class Window {
   readonly close = (): void => {
     if (!this.isOpen) return;
     this.#draw = undefined;
-    process.stdout.off('resize', this.#redraw);
+    invocation().stdout.off('resize', this.#redraw);
     for (const event of ENDS) process.off(event, this.close);
-    process.stdout.write(CLOSE);
+    print(CLOSE);
   };
 }
 

@@ -26,10 +26,10 @@ const textOf = (page: string) =>
   page.replaceAll(/<style>[^]*?<\/style>|<[^>]*>/g, ' ').replaceAll(/\s+/g, ' ');
 let results = '';
 
-beforeAll(() => {
+beforeAll(async () => {
   for (const [name, code] of Object.entries(people))
     save(join(room, name, quorum.id, quorum.file), code);
-  results = command(['grade', room, '--only', '00', '--feedback', pages, '--json']).stdout;
+  results = (await command(['grade', room, '--only', '00', '--feedback', pages, '--json'])).stdout;
 });
 
 test('each person has a page of their own, whatever their name', () => {
@@ -90,10 +90,10 @@ test("code that doesn't load isn't headed with a guarantee", () => {
   expect(read('class-2.html')).toContain("<h3>Why your code couldn't run</h3>");
 });
 
-test('results that were saved earlier give pages without code', () => {
+test('results that were saved earlier give pages without code', async () => {
   const folder = makeTemporaryFolder();
   save(join(folder, 'results.json'), results);
-  command(['grade', join(folder, 'results.json'), '--feedback', folder]);
+  await command(['grade', join(folder, 'results.json'), '--feedback', folder]);
   expect(textOf(read('Bob.html', folder))).toMatch(/Bob: 10 of 100 points .* as a majority/);
   expect(read('Bob.html', folder)).not.toContain('Math.ceil');
   expect(textOf(read('class.html', folder))).toMatch(
@@ -101,7 +101,7 @@ test('results that were saved earlier give pages without code', () => {
   );
 });
 
-test('pages and tables have both marks, and a wrong correction overwrites none of them', () => {
+test('pages and tables have both marks, and a wrong correction overwrites none of them', async () => {
   const folder = makeTemporaryFolder();
   const gradeWith = (corrections: string) => {
     save(join(folder, 'mine.csv'), corrections);
@@ -109,10 +109,10 @@ test('pages and tables have both marks, and a wrong correction overwrites none o
     return command(['grade', 'results.json', ...options], { standing: folder });
   };
   save(join(folder, 'results.json'), results);
-  expect(gradeWith('class;0;95;Only a <brace>').stdout).toMatch(
+  expect((await gradeWith('class;0;95;Only a <brace>')).stdout).toMatch(
     /Bob! +5 \(10\) unsafe .*\n class +95 \(0!\)/,
   );
-  expect(gradeWith('Zed;0;95')).toMatchObject({ exitCode: 2, stdout: '' });
+  expect(await gradeWith('Zed;0;95')).toMatchObject({ exitCode: 2, stdout: '' });
   expect(read('all.csv', folder)).toMatch(
     /,95,95,100,"00: couldn't run; 00: corrected from 0 to 95/,
   );
@@ -121,14 +121,14 @@ test('pages and tables have both marks, and a wrong correction overwrites none o
   );
 });
 
-test('the page of unfinished work names the steps that are missing', () => {
+test('the page of unfinished work names the steps that are missing', async () => {
   const folder = makeTemporaryFolder();
   const unfinished = right.replace(
     "return this.resolve('timed out');",
     "return todo('3', 'time out');",
   );
   save(join(folder, 'Cy', quorum.id, quorum.file), `import { todo } from '#harness';${unfinished}`);
-  command(['grade', folder, '--only', '00', '--feedback', folder]);
+  await command(['grade', folder, '--only', '00', '--feedback', folder]);
   expect(textOf(read('Cy.html', folder))).toMatch(
     /aren't written Step 3: QuorumCollector.onTimeout A guarantee/,
   );
@@ -137,7 +137,7 @@ test('the page of unfinished work names the steps that are missing', () => {
 test.each([
   ['canvas', 'ada_101_9001_', 'bobby_102_9002_'],
   ['moodle', 'Ada_101_assignsubmission_file_/', 'Bobby_102_assignsubmission_file_/'],
-])("the ZIP for %s has each person's own page, and nothing stale", (platform, ada, bobby) => {
+])("the ZIP for %s has each person's own page, and nothing stale", async (platform, ada, bobby) => {
   const folder = makeTemporaryFolder();
   const grade = (words: string) =>
     command(['grade', ...words.split(' '), '--feedback', 'in/pages'], { standing: folder });
@@ -150,7 +150,7 @@ test.each([
   const copied = solutionOf(clock).replace('this.time += 1;', 'this.time = 1 + this.time;');
   for (const each of [ada, bobby]) save(join(folder, 'in', each + clock.file), copied);
   save(join(folder, 'list.csv'), 'name\nAda\nBobby\nCleo\n');
-  const first = grade('in --only 01 --roster list.csv --json');
+  const first = await grade('in --only 01 --roster list.csv --json');
   expect(textOf(first.stderr)).toMatch(/upload feedback-for-.* No page goes through \w+ to Cleo\./);
   expect(names()).toEqual([`${ada}feedback.html`, `${bobby}feedback.html`]);
   expect(zip().readAsText(`${ada}feedback.html`)).toContain('Ada: 100 of 100');
@@ -160,21 +160,21 @@ test.each([
     recursive: true,
   });
   save(join(folder, 'in', ada + clock.file), unwrittenStub(clock));
-  grade('in --only 01 --roster list.csv');
+  await grade('in --only 01 --roster list.csv');
   expect(names()).toEqual([`${ada}feedback.html`]);
   expect(zip().readAsText(`${ada}feedback.html`)).toContain('Ada: 0 of 100');
 
   save(join(folder, 'results.json'), first.stdout);
-  grade('results.json');
+  await grade('results.json');
   expect(names()).toHaveLength(2);
 });
 
-test('a near miss may need several steps that share a helper', () => {
+test('a near miss may need several steps that share a helper', async () => {
   const folder = makeTemporaryFolder();
   const tied = right
     .replaceAll('resolve(', 'settle(')
     .replace('return outcome;', 'return undefined;');
   save(join(folder, 'Di', quorum.id, quorum.file), tied);
-  command(['grade', folder, '--only', '00', '--feedback', folder]);
+  await command(['grade', folder, '--only', '00', '--feedback', folder]);
   expect(textOf(read('class.html', folder))).toContain('100 with our steps 2, 3');
 });

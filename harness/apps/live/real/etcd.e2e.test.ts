@@ -1,7 +1,7 @@
 import { EventEmitter, once } from 'node:events';
 import { existsSync } from 'node:fs';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
-import { command } from '../../../dev/e2e/command.ts';
+import { spawnCommand } from '../../../dev/e2e/command.ts';
 import { findExercise } from '../../../workspace/exercises/catalog.ts';
 import { Commentary } from '../commentary.ts';
 import { etcdSide, etcdVersion, introduceEtcd } from './etcd.ts';
@@ -96,7 +96,7 @@ test('a version that nobody has tried gets a sentence', () => {
 });
 
 test('next to another exercise, it says where etcd runs', () => {
-  expect(command(['live', '03', 'etcd']).stderr).toBe(
+  expect(spawnCommand(['live', '03', 'etcd']).stderr).toBe(
     'etcd runs next to exercise 06, not next to 03.\nNext: npm run live 06 etcd\n',
   );
 });

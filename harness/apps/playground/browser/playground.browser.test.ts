@@ -838,7 +838,7 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
       '--page',
       pathToFileURL(file).href,
     ];
-    const { stdout } = command(['replay', ...options]);
+    const { stdout } = await command(['replay', ...options]);
     const [warning = ''] = stdout.trim().split('\n\n');
     expect(warning).toContain('stored without its run');
     const tab = await emptyTab();

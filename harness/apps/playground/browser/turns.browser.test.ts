@@ -88,7 +88,7 @@ describe.skipIf(lacksChromium)(`arrow keys go through the turns${ifSkipped}`, ()
   });
 
   test('on a feedback page, which has no script', async () => {
-    command(['grade', room, '--only', '22', '--feedback', pages]);
+    await command(['grade', room, '--only', '22', '--feedback', pages]);
     await stepThrough(join(pages, 'Ada.html'));
   });
 });
