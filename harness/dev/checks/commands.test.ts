@@ -30,4 +30,4 @@ test('each command runs as a real process in some test', () => {
 });
 
 /** The first argument of `spawnCommand`, of `checkout.spawned` or of launch.js, if it's written out. */
-const SPAWNED_COMMAND = /(?<=(?:spawnCommand|\.spawned)\(\[\s*'|launch\.js'\)?, ')[a-z-]+/g;
+const SPAWNED_COMMAND = /(?<=(?:spawnCommand|\.spawned)\(\s*\[\s*'|launch\.js'\)?, ')[a-z-]+/g;

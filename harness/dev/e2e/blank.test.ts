@@ -83,10 +83,10 @@ test('finishing the core offers a blank class that is still to write, the librar
 test('a hand-out follows the course file, and an update keeps a blank class', async () => {
   const [handOut, root] = [join(folder, 'hand-out'), join(folder, 'attendee')];
   const read = (path: string) => readFileSync(join(root, path), 'utf8');
-  const handOutCourse = async (text: string) => {
+  const handOutCourse = (text: string) => {
     writeFileSync(join(kata.root, COURSE_FILE), text);
     commit(kata.root);
-    await kata.told('update', '--hand-out', handOut);
+    kata.spawned(['update', '--hand-out', handOut]);
   };
   await handOutCourse('05\n06 blank\n');
   git(folder, ['clone', '--quiet', handOut, root]);

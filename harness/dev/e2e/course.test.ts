@@ -96,8 +96,8 @@ test("an instructor's agenda is found by its title, even after an update has mov
 });
 
 describe('the hand-out', () => {
-  test('has only the course, and its grading rule', async () => {
-    const { said } = await instructor.told('update', '--hand-out', handOut);
+  test('has only the course, and its grading rule', () => {
+    const { said } = instructor.spawned(['update', '--hand-out', handOut]);
     expect(said).not.toContain('Warning');
     expect(exercisesIn(handOut)).toEqual(['01-lamport-clock', '06-raft-leader-election', OWN]);
     const readme = readFileSync(join(handOut, 'README.md'), 'utf8');
@@ -168,7 +168,7 @@ describe('the hand-out', () => {
     appendFileSync(join(student, 'exercises/01-lamport-clock/lamport-clock.ts'), '// Mine.\n');
     teach(`${COURSE}07`);
     const before = git(handOut, ['rev-parse', '--short', 'HEAD']);
-    const { said } = await instructor.told('update', '--hand-out', handOut);
+    const { said } = instructor.spawned(['update', '--hand-out', handOut]);
     expect(said).toContain('Warning: 07-election-stall-lab gives away most of the answer to 06.');
     expect(said).toContain(`git reset --hard ${before} in that folder`);
     const { stdout } = spawnCommand(['update'], { root: student });
@@ -180,15 +180,15 @@ describe('the hand-out', () => {
     );
   });
 
-  test('warns if it no longer has an earlier week', async () => {
+  test('warns if it no longer has an earlier week', () => {
     teach('01\n07');
-    expect((await instructor.told('update', '--hand-out', handOut)).said).toContain(
+    expect(instructor.spawned(['update', '--hand-out', handOut]).said).toContain(
       `lose the brief and the tests of 06-raft-leader-election, ${OWN}.`,
     );
   });
 });
 
-test('a hand-out that still has half an exercise warns of no loss', async () => {
+test('a hand-out that still has half an exercise warns of no loss', () => {
   const { root } = instructor;
   remove(join(root, COURSE_FILE));
   // Each exercise has its run recorded, twice.
@@ -197,8 +197,8 @@ test('a hand-out that still has half an exercise warns of no loss', async () => 
   save(join(root, 'exercises/60-half/README.md'), '# Not finished\n');
   commit(root, 'exercises');
   const whole = join(folder, 'whole');
-  await instructor.told('update', '--hand-out', whole);
-  const { said } = await instructor.told('update', '--hand-out', whole);
+  instructor.spawned(['update', '--hand-out', whole]);
+  const { said } = instructor.spawned(['update', '--hand-out', whole]);
   expect(said).toContain('already has your last commit');
   expect(said).not.toContain('60-half');
 });

@@ -39,12 +39,12 @@ async function told(line: string, root = attendee, ...more: readonly string[]) {
   return { exitCode, said: (stdout + stderr).replaceAll(/\s+/g, ' ').trim() };
 }
 
-beforeAll(async () => {
+beforeAll(() => {
   // An instructor may have committed an answer.
   writeFileSync(join(instructor.root, attempt), instructor.read(solution));
   writeFileSync(join(instructor.root, OWN_PAGE), '[Slips](../.github/CHECKS.md#slips)\n');
   commit(instructor.root);
-  await instructor.told('update', '--hand-out', handOut);
+  instructor.spawned(['update', '--hand-out', handOut]);
   clone(handOut, attendee);
   copyCompiled(attendee);
   writeFileSync(join(attendee, attempt), wrong);
@@ -130,7 +130,7 @@ test.each([
   expect(said).not.toMatch(MISSING);
 });
 
-test('playground works, and its page has the stub instead of the attempt', async () => {
+test('playground works, and its page has the stub instead of the attempt', () => {
   const { exitCode, stdout, stderr } = spawnCommand(['playground'], { root: attendee });
   const said = (stdout + stderr).replaceAll(/\s+/g, ' ');
   expect(said).toMatch(/playground\.html/);
@@ -152,7 +152,7 @@ test('an update brings what the instructor hands out next, and no solution', asy
   for (const file of ['README.md', solution])
     appendFileSync(join(instructor.root, file), '// New.\n');
   commit(instructor.root);
-  expect((await instructor.told('update', '--hand-out', handOut)).exitCode).toBe(0);
+  expect(instructor.spawned(['update', '--hand-out', handOut]).exitCode).toBe(0);
   expect((await told('update')).said).toContain('You have the new kata now.');
   expect(readFileSync(join(attendee, 'README.md'), 'utf8')).toContain('// New.');
   appendFileSync(join(instructor.root, 'README.md'), '// Not handed out.\n');
@@ -177,17 +177,17 @@ test("an update doesn't bring back solutions that were deleted", async () => {
   expect(git(fork, ['ls-files', 'solutions'])).toBe('');
 });
 
-test('no link leads to a brief that the course lacks', async () => {
+test('no link leads to a brief that the course lacks', () => {
   writeFileSync(join(instructor.root, 'exercises/course.txt'), '05\n20\n');
   const small = join(folder, 'small');
-  expect((await instructor.told('update', '--hand-out', small)).exitCode).toBe(0);
+  expect(instructor.spawned(['update', '--hand-out', small]).exitCode).toBe(0);
   expect(existsSync(join(small, attempt))).toBe(false);
   expect(deadLinksIn(small)).toEqual([]);
 });
 
-test("a folder with other files isn't touched", async () => {
+test("a folder with other files isn't touched", () => {
   for (const other of [folder, instructor.root, join(handOut, 'README.md')])
-    expect((await instructor.told('update', '--hand-out', other)).said).toMatch(
+    expect(instructor.spawned(['update', '--hand-out', other]).said).toMatch(
       /has other files, so nothing was done/,
     );
 });

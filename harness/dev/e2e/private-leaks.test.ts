@@ -112,7 +112,7 @@ test("a room's clone lacks them, even if they're committed meanwhile", async () 
 
 test('a hand-out only says that there are some', async () => {
   const handOut = join(folder, 'class');
-  expect((await lecturer.told('update', '--hand-out', handOut)).said).toContain(
+  expect(lecturer.spawned(['update', '--hand-out', handOut]).said).toContain(
     'The private guarantees of 01 stay here.',
   );
   expectOnlyPublic(objectsIn(handOut));
@@ -139,13 +139,13 @@ test('an import of them stops the hand-out and the pages', () => {
     expect(lecturer.spawned(args).said).toContain(`${PUBLIC} imports private.test.ts`);
 });
 
-test('so does a file in exercises/, as long as the last commit has it', async () => {
+test('so does a file in exercises/, as long as the last commit has it', () => {
   const stray = `${EXERCISE}/private.test.ts`;
   git(root, ['mv', PRIVATE, stray]);
   commit(root, '.');
   expect(lecturer.spawned(['slides', '--build']).said).toContain(`Students would get ${stray}`);
   remove(join(root, stray));
-  expect((await lecturer.told('update', '--hand-out', join(folder, 'no'))).said).toContain(
+  expect(lecturer.spawned(['update', '--hand-out', join(folder, 'no')]).said).toContain(
     `Students would get ${stray}`,
   );
 });

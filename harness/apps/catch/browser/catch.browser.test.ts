@@ -1,14 +1,14 @@
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { command, spawnCommand } from '../../../dev/e2e/command.ts';
+import { spawnCommand } from '../../../dev/e2e/command.ts';
 import { watched, type Watched } from '../../../dev/e2e/watched-page.ts';
 import { findExercise } from '../../../workspace/exercises/catalog.ts';
 import { knownRuns } from '../case.ts';
 import { ifSkipped, lacksChromium, launchChromium } from '../../../dev/e2e/chromium.ts';
 import { IN_PAGE } from '../../../../slides/player/in-page.ts';
 
-test('an outage has no game, and names one that there is', async () => {
-  const { exitCode, stderr } = await command(['catch', 'chatgpt']);
+test('an outage has no game, and names one that there is', () => {
+  const { exitCode, stderr } = spawnCommand(['catch', 'chatgpt']);
   expect(exitCode).toBe(2);
   expect(stderr).toBe('chatgpt has no such game.\nNext: npm run catch 00\n');
 });

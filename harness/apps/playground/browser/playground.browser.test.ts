@@ -7,7 +7,7 @@ import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vit
 import { copy } from '../../../base/platform/files.js';
 import { RELEASES } from '../../../compat/releases.ts';
 import { findBarriers } from '../../../dev/e2e/accessibility.ts';
-import { command } from '../../../dev/e2e/command.ts';
+import { spawnCommand } from '../../../dev/e2e/command.ts';
 import { storedBy } from '../../../dev/e2e/released.ts';
 import { watched, type Watched } from '../../../dev/e2e/watched-page.ts';
 import { type Link, encodeLink, decodeLink } from '../link.ts';
@@ -838,7 +838,7 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
       '--page',
       pathToFileURL(file).href,
     ];
-    const { stdout } = await command(['replay', ...options]);
+    const { stdout } = spawnCommand(['replay', ...options]);
     const [warning = ''] = stdout.trim().split('\n\n');
     expect(warning).toContain('stored without its run');
     const tab = await emptyTab();

@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { command } from '../../../dev/e2e/command.ts';
+import { spawnCommand } from '../../../dev/e2e/command.ts';
 import { watched } from '../../../dev/e2e/watched-page.ts';
 import { bundleScript } from '../../../workspace/build/page-script.ts';
 import { pageStyle } from '../../../workspace/build/page-style.ts';
@@ -88,7 +88,7 @@ describe.skipIf(lacksChromium)(`arrow keys go through the turns${ifSkipped}`, ()
   });
 
   test('on a feedback page, which has no script', async () => {
-    await command(['grade', room, '--only', '22', '--feedback', pages]);
+    spawnCommand(['grade', room, '--only', '22', '--feedback', pages]);
     await stepThrough(join(pages, 'Ada.html'));
   });
 });
