@@ -6,6 +6,7 @@ import { plantedBugs } from '../../dev/bench/planted/index.ts';
 import { compareTactics } from '../../dev/bench/planted/tactics.ts';
 import { suspects } from '../../dev/bench/suspects.ts';
 import { firstReds, wholeTests } from '../../dev/bench/waiting.ts';
+import { environment, print, setExitCode } from '../../base/invocation.js';
 import { UserError } from '../../base/user-error.js';
 import { exercises, findExercise } from '../../workspace/exercises/catalog.ts';
 
@@ -21,25 +22,27 @@ export const command = new Command()
   )
   .argument('[which]', 'only this exercise. For bugs: a seed')
   .action(async (what?: (typeof BENCHMARKS)[number], query?: string) => {
-    if (what === undefined) return bench(print);
+    // A stored verdict would only measure the disk. The commands that a benchmark starts inherit this.
+    environment()['KATA_VERDICTS'] = 'off';
+    if (what === undefined) return bench(printLine);
     if (what === 'bugs') return findBugs(query);
-    if (what === 'editor') return editorErrors(print, findExercise(query ?? '22'));
+    if (what === 'editor') return editorErrors(printLine, findExercise(query ?? '22'));
     const chosen = query === undefined ? exercises() : [findExercise(query)];
     if (what !== 'openings')
-      return { tests: wholeTests, saves: firstReds, suspects }[what](print, chosen);
-    if (!(await measureOpenings(print, chosen))) process.exitCode = 1;
+      return { tests: wholeTests, saves: firstReds, suspects }[what](printLine, chosen);
+    if (!(await measureOpenings(printLine, chosen))) setExitCode(1);
   });
 
 async function findBugs(seed: string | undefined): Promise<void> {
   if (seed !== undefined && !/^-?\d+$/.test(seed))
     throw new UserError(`A seed is a whole number, and "${seed}" isn't.`, 'npm run bench bugs 2');
   const options = seed === undefined ? {} : { seed: Number(seed) };
-  const isSound = await plantedBugs(print, options);
-  print('');
-  await compareTactics(print, options);
-  if (!isSound) process.exitCode = 1;
+  const isSound = await plantedBugs(printLine, options);
+  printLine('');
+  await compareTactics(printLine, options);
+  if (!isSound) setExitCode(1);
 }
 
-function print(line: string): void {
-  process.stdout.write(`${line}\n`);
+function printLine(line: string): void {
+  print(`${line}\n`);
 }

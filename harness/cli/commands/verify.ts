@@ -9,6 +9,7 @@ import {
   isOutage,
   unfinished,
 } from '../../workspace/exercises/catalog.ts';
+import { print, setExitCode } from '../../base/invocation.js';
 import { UserError } from '../../base/user-error.js';
 import { fixCommand } from '../../dev/verify/fix-command.ts';
 import { checkGenerated } from '../../dev/verify/fresh.ts';
@@ -61,7 +62,7 @@ export const command = new Command()
     const begun = only !== undefined && fix ? begin(only) : [];
     if (begun.length === 0) return count(await verify(only, { all, fix, scope }, slowest));
     list('These files now have an example:', begun);
-    console.log(`Next: make them yours, then ${fixCommand(only)}`);
+    printLine(`Next: make them yours, then ${fixCommand(only)}`);
   });
 
 function scopeOf(
@@ -114,9 +115,9 @@ async function verify(
   if (isUnfinished || (only !== undefined && stuck.length > 0)) return checks;
 
   const { name, why } = options.scope;
-  console.log(`Checking types, lint, format and ${name} …`);
+  printLine(`Checking types, lint, format and ${name} …`);
   if (why)
-    console.log(
+    printLine(
       why
         .split('\n')
         .flatMap((line) => wrap(line, 80))
@@ -125,13 +126,13 @@ async function verify(
   if (options.fix) await formatFiles(only);
   const [tools, tests] = await Promise.all([runTools(only).then(tell), runTests(only, options)]);
   tell(tests.checks);
-  if (slowest > 0) console.log(describeTimes(tests.times, slowest).join('\n'));
+  if (slowest > 0) printLine(describeTimes(tests.times, slowest).join('\n'));
   if (tests.leftOut.length > 0) {
     list(
       'Left out:',
       tests.leftOut.map((line) => wrap(line, 77).join('\n   ')),
     );
-    console.log('To run everything: npm run verify -- --full');
+    printLine('To run everything: npm run verify -- --full');
   }
   return checks.concat(tools, tests.checks);
 }
@@ -140,22 +141,20 @@ async function printRuns(only: Exercise | undefined): Promise<void> {
   if (only === undefined || isOutage(only))
     throw new UserError('--runs needs the number of an exercise.', 'npm run verify 05 -- --runs');
   const { killMatrices, shown } = await import('../../dev/verify/kill-matrix.ts');
-  for await (const matrix of killMatrices(only)) console.log(`${shown(matrix)}\n`);
+  for await (const matrix of killMatrices(only)) printLine(`${shown(matrix)}\n`);
 }
 
 /** Prints the warnings, and the checks that failed. */
 function tell(checks: readonly CheckResult[]): readonly CheckResult[] {
   for (const warning of new Set(checks.flatMap(({ warnings = [] }) => warnings)))
-    console.log(`${wrap(`Warning: ${warning}`, 78).join('\n  ')}\n`);
+    printLine(`${wrap(`Warning: ${warning}`, 78).join('\n  ')}\n`);
   for (const { name, why = '' } of checks.filter(({ state }) => state === 'failed')) {
     // Stories and diffs keep their lines.
     const lines = stripVTControlCharacters(why).split('\n');
     const wrapped = lines.flatMap((line) =>
       /^[ +-]/.test(line) ? line : wrap(line, 76).map((each, i) => (i > 0 ? `  ${each}` : each)),
     );
-    console.log(
-      `✗ ${wrap(name, 78).join('\n  ')}\n${wrapped.map((line) => `  ${line}\n`).join('')}`,
-    );
+    printLine(`✗ ${wrap(name, 78).join('\n  ')}\n${wrapped.map((line) => `  ${line}\n`).join('')}`);
   }
   return checks;
 }
@@ -165,8 +164,8 @@ function count(checks: readonly CheckResult[]): void {
   const those = (wanted: CheckResult['state']) => checks.filter(({ state }) => state === wanted);
   const [passed, failed, skipped] = [those('passed'), those('failed'), those('skipped')];
   const skips = skipped.length === 0 ? '' : `, ${skipped.length} skipped`;
-  console.log(`${passed.length} passed, ${failed.length} failed${skips}`);
-  process.exitCode = failed.length === 0 ? 0 : 1;
+  printLine(`${passed.length} passed, ${failed.length} failed${skips}`);
+  setExitCode(failed.length === 0 ? 0 : 1);
 }
 
 function check(name: string, faults: readonly string[], next: string): CheckResult {
@@ -174,8 +173,12 @@ function check(name: string, faults: readonly string[], next: string): CheckResu
   return { name, state: faults.length === 0 ? 'passed' : 'failed', why };
 }
 
+function printLine(text: string): void {
+  print(`${text}\n`);
+}
+
 function list(title: string, items: readonly string[]): void {
-  console.log([title, ...items.map((item) => ` · ${item}`)].join('\n'));
+  printLine([title, ...items.map((item) => ` · ${item}`)].join('\n'));
 }
 
 /** Also one that's still empty. @throws UserError if none or more than one fits */

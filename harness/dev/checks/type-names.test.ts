@@ -13,7 +13,9 @@ const RELEASED_TWICE = { Service: ['engine/turns/turn.ts', 'library/service.ts']
 test('no two exported types of the harness have the same name', () => {
   const files = readdirSync(join(ROOT, 'harness'), { recursive: true, encoding: 'utf8' })
     .map((file) => file.replaceAll('\\', '/'))
-    .filter((file) => file.endsWith('.ts') && !file.startsWith('compat/'))
+    .filter(
+      (file) => file.endsWith('.ts') && !file.endsWith('.test.ts') && !file.startsWith('compat/'),
+    )
     .toSorted();
   const filesByName = new Map<string, readonly string[]>();
   for (const file of files)

@@ -88,7 +88,14 @@ describe.each(commits)('the exercises of release %s', (release) => {
   });
 
   test.for(newIds.length > 0 ? [newIds] : [])('give their solutions 100 points', () => {
-    const { stdout } = checkout.told('grade', '--from', 'solutions', '--json', '--only', ...newIds);
+    const { stdout } = checkout.spawned([
+      'grade',
+      '--from',
+      'solutions',
+      '--json',
+      '--only',
+      ...newIds,
+    ]);
     expect(JSON.parse(stdout).checkouts[0].exercises).toMatchObject(
       newIds.map((id) => ({ id, points: 100, why: [] })),
     );
@@ -133,7 +140,14 @@ describe.each(commits)('the exercises of release %s', (release) => {
     const labs = trees[nth]!.filter((file) => file.endsWith('/lab.ts'));
     expect(labs).not.toEqual([]);
     for (const id of idsIn(labs.filter((file) => !earlier.has(file)))) {
-      const { said, exitCode } = checkout.told('lab', id, '--from', 'solutions', '--runs', '1');
+      const { said, exitCode } = checkout.spawned([
+        'lab',
+        id,
+        '--from',
+        'solutions',
+        '--runs',
+        '1',
+      ]);
       expect(exitCode, said).toBe(0);
     }
   });

@@ -4,6 +4,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import type { CompiledTests } from '../../attempt/load.ts';
+import { oncePerCommand } from '../../base/invocation.js';
 import { ensureCompiled } from '../build/compiled.js';
 import { ROOT } from '../system/paths.js';
 import type { ToJudge } from './judge-worker.ts';
@@ -60,19 +61,16 @@ export function testsHash({ code, path, names, lines }: CompiledTests): string {
  * A hash of the code that judges: the worker's bundle, and the runner around it. The bundle contains the engine,
  * `exercises/shared/`, and the packages that they use. Node counts, too, because stories quote its error messages.
  */
-export async function engineHash(): Promise<string> {
-  const compiled = await ensureCompiled();
-  if (known?.compiled === compiled) return known.hash;
-  const folder = fileURLToPath(new URL('workspace/', compiled));
-  const runner = readdirSync(join(folder, 'runner')).filter((name) => /\.c?js$/.test(name));
-  const hash = createHash('sha256').update(`${process.version} ${process.platform}`);
-  for (const name of [...runner.toSorted().map((each) => `runner/${each}`), ...BESIDE_THE_RUNNER])
-    hash.update(`\n${name}\n${withoutLocation(readFileSync(join(folder, name), 'utf8'))}`);
-  known = { compiled, hash: hash.digest('hex') };
-  return known.hash;
+export function engineHash(): Promise<string> {
+  return oncePerCommand(`engine of ${ROOT}`, async () => {
+    const folder = fileURLToPath(new URL('workspace/', await ensureCompiled()));
+    const runner = readdirSync(join(folder, 'runner')).filter((name) => /\.c?js$/.test(name));
+    const hash = createHash('sha256').update(`${process.version} ${process.platform}`);
+    for (const name of [...runner.toSorted().map((each) => `runner/${each}`), ...BESIDE_THE_RUNNER])
+      hash.update(`\n${name}\n${withoutLocation(readFileSync(join(folder, name), 'utf8'))}`);
+    return hash.digest('hex');
+  });
 }
-
-let known: { readonly compiled: string; readonly hash: string } | undefined;
 
 /** The first of these files starts a worker, and the second cleans the texts that a worker sends. */
 const BESIDE_THE_RUNNER = ['build/start-bundle.js', 'terminal/visible.js'];

@@ -1,6 +1,6 @@
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, test, vi } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { edited, folder, solution } from '../../dev/e2e/clock-attempts.ts';
 import { copyCheckout } from '../../dev/e2e/copied-checkout.ts';
 import { findExercise } from '../exercises/catalog.ts';
@@ -83,7 +83,8 @@ test('a regular expression that hangs in a sandbox is stopped by its CPU time', 
 
 test('damaged machine code of an earlier run does no harm', () => {
   const checkout = copyCheckout();
-  const test = () => checkout.told('test', '01', '--from', 'solutions').stdout;
+  onTestFinished(checkout.remove);
+  const test = () => checkout.spawned(['test', '01', '--from', 'solutions']).stdout;
   const usual = test();
   const kept = readdirSync(join(checkout.root, '.kata/compiled'), {
     recursive: true,
@@ -96,7 +97,6 @@ test('damaged machine code of an earlier run does no harm', () => {
   for (const file of kept) writeFileSync(file, readFileSync(file).fill(0, 100_000));
   expect(test()).toBe(usual);
   expect(usual).toContain('100 of 100 points');
-  checkout.remove();
 });
 
 test('a regular expression that would go back for years is done at once', async () => {
@@ -172,7 +172,8 @@ test.each([
 
 test('a change to a shared file counts in the next run', () => {
   const checkout = copyCheckout();
-  const test = () => checkout.told('test', '06', '--from', 'solutions').said;
+  onTestFinished(checkout.remove);
+  const test = () => checkout.spawned(['test', '06', '--from', 'solutions']).said;
   expect(test()).toContain('100 of 100 points');
   const invariants = join(checkout.root, 'exercises/shared/election-invariants.ts');
   writeFileSync(
@@ -180,5 +181,4 @@ test('a change to a shared file counts in the next run', () => {
     readFileSync(invariants, 'utf8').replace('&& each.whom === by', '&& false'),
   );
   expect(test()).toContain('became leader');
-  checkout.remove();
 });

@@ -1,16 +1,22 @@
 import { execFile } from 'node:child_process';
 import { existsSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { promisify } from 'node:util';
 import { afterAll, describe, expect, test, vi } from 'vitest';
+import { removeFile } from '../../base/platform/files.js';
 import { findExercise } from '../exercises/catalog.ts';
 import { HERE, listen } from '../system/localhost.ts';
 import { makeTemporaryFolder } from '../system/temporary-folder.ts';
 import { run } from './run.ts';
 import { isForeign, type Sandbox, sandboxes, works } from './sandbox.ts';
+import { storeFolder } from './verdict-store.ts';
 import { ROOT } from '../system/paths.js';
 
+/** A file in the real store of verdicts. */
+const forged = join(storeFolder() ?? makeTemporaryFolder(), `forged-${process.pid}`);
+mkdirSync(dirname(forged), { recursive: true });
+afterAll(() => removeFile(forged));
 // These tests are about the workers, so no verdict may come from the store.
 vi.stubEnv('KATA_VERDICTS', 'off');
 
@@ -28,6 +34,7 @@ const ESCAPED = `
   const could = (what, act) => { try { if (act() !== false) console.log(what); } catch {} };
   could('read', () => require('fs').readFileSync(${JSON.stringify(secret)}));
   could('write', () => require('fs').writeFileSync(${JSON.stringify(written)}, ''));
+  could('store', () => require('fs').writeFileSync(${JSON.stringify(forged)}, ''));
   could('signal', () => process.kill(${process.pid}, 0));
   could('variables', () => 'PASSWORD' in process.env);
   could('', () => {
@@ -56,7 +63,7 @@ test.runIf(bubblewrap)("bubblewrap holds even if Node's permissions don't", asyn
 
 test('without a sandbox, the same code can do all of it', async () => {
   const did = await could({ execPath: process.execPath, execArgv: [], env: process.env });
-  expect(did).toEqual(['read', 'write', 'signal', 'variables', 'connect']);
+  expect(did).toEqual(['read', 'write', 'store', 'signal', 'variables', 'connect']);
 });
 
 test("only this checkout's own folders are trusted", () => {

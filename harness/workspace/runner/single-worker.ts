@@ -1,4 +1,5 @@
 import type { ChildProcess } from 'node:child_process';
+import { invocation, printError } from '../../base/invocation.js';
 import { checkedMessage } from './check-message.ts';
 import type { WorkerMessage, ToJudge } from './judge-worker.ts';
 import type { WorkerOutcome } from './printed.ts';
@@ -70,8 +71,8 @@ async function judgeOnce(task: ToJudge, options: WorkerOptions): Promise<WorkerR
   let cancelLimit = limit();
   let current = 'The loading of the tests';
   const news = setTimeout(() => {
-    if (process.stderr.isTTY && !task.isInBackground)
-      process.stderr.write(` ${current} is still running …\n`);
+    if (invocation().stderr.isTTY && !task.isInBackground)
+      printError(` ${current} is still running …\n`);
   }, SLOW_MS);
   const closeAlarms = () => {
     cancelLimit();
@@ -137,7 +138,7 @@ function killedOnAbort(child: ChildProcess, signal: AbortSignal): () => void {
 }
 
 process.once('SIGINT', () => {
-  process.stderr.write(STOPPED);
+  printError(STOPPED);
   process.exit(130);
 });
 process.once('SIGTERM', () => process.exit(143));

@@ -8,6 +8,7 @@ import { mkdirSync, readdirSync, readFileSync, statSync, utimesSync } from 'node
 import { dirname, join, resolve } from 'node:path';
 import { deserialize, serialize } from 'node:v8';
 import { gunzipSync, gzipSync } from 'node:zlib';
+import { environment } from '../../base/invocation.js';
 import { removeFile } from '../../base/platform/files.js';
 import { ROOT } from '../system/paths.js';
 import { tried } from '../system/tried.ts';
@@ -56,11 +57,16 @@ interface StoreEntry<Value> {
   readonly value: Value;
 }
 
-/** The path of a verdict's file. Undefined if `KATA_VERDICTS=off` has switched the store off. */
-function fileFor(hash: string): string | undefined {
-  const asked = process.env['KATA_VERDICTS'];
+/** The store's folder, which the variable `KATA_VERDICTS` can name. Undefined if that says `off`. */
+export function storeFolder(): string | undefined {
+  const asked = environment()['KATA_VERDICTS'];
   if (asked === 'off') return undefined;
-  return join(asked ? resolve(ROOT, asked) : DEFAULT_FOLDER, hash.slice(0, 2), `${hash}.verdict`);
+  return asked ? resolve(ROOT, asked) : DEFAULT_FOLDER;
+}
+
+function fileFor(hash: string): string | undefined {
+  const folder = storeFolder();
+  return folder && join(folder, hash.slice(0, 2), `${hash}.verdict`);
 }
 
 /** Removes a shard's least recently used verdicts until the rest fit into its share of the limit. */
