@@ -56,4 +56,6 @@ const DENIED = [
   '.npmrc',
   '.yarnrc.yml',
   '**/.git/**',
+  // The store of verdicts has the failures of private guarantees.
+  '*.verdict*',
 ];

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { git } from '../../base/git.js';
-import { remove } from '../../base/platform/files.js';
+import { remove, removeFile } from '../../base/platform/files.js';
 import { PRIVATE_NOTICE } from '../../workspace/exercises/private-notice.ts';
 import { ROOT } from '../../workspace/system/paths.js';
 import { command, outsideOfVitest } from './command.ts';
@@ -92,7 +92,11 @@ test('no built page has private guarantees', () => {
 test("the slides' server doesn't give them out", async () => {
   const url = await serve('slides', '--port=0');
   write('.kata/compiled.txt', MARKER);
-  const files = [`${PUBLIC}?raw`, PRIVATE, `${PRIVATE}?raw`, '.kata/compiled.txt'];
+  // The store of verdicts lies among the packages, which are served. This copy shares those, so a deck's folder stands in.
+  write('slides/0a.verdict', MARKER);
+  onTestFinished(() => removeFile(join(root, 'slides/0a.verdict')));
+  const others = ['.kata/compiled.txt', 'slides/0a.verdict'];
+  const files = [`${PUBLIC}?raw`, PRIVATE, `${PRIVATE}?raw`, ...others];
   const got = files.map(async (file) =>
     (await fetch(`${url}@fs/${root.replace(/^\//, '')}/${file}`)).text(),
   );

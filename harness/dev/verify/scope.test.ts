@@ -63,7 +63,7 @@ test('a page that no test names still gets the checks of documents, and the rest
   expect(chooseTests(SOME_TESTS, scope)).toEqual([SOME_TESTS[0]]);
   expect(describeLeftOut(SOME_TESTS, scope)).toEqual([
     'quick tests: 1 of 2 files',
-    'e2e tests: commands, servers and sandboxes as real processes',
+    'e2e tests: whole commands, servers and sandboxes',
   ]);
 });
 

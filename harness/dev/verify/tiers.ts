@@ -15,7 +15,7 @@ export const SLOW_TIERS = {
     ],
   },
   e2e: {
-    what: 'commands, servers and sandboxes as real processes',
+    what: 'whole commands, servers and sandboxes',
     files: ['harness/**/*.e2e.test.ts', 'harness/dev/e2e/*.test.ts'],
   },
   browser: {

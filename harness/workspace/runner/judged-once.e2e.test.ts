@@ -1,10 +1,10 @@
 import { appendFileSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { afterAll, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
-import { attempt, edited, folder, json, solution } from '../../dev/e2e/clock-attempts.ts';
+import { attempt, edited, folder, solution } from '../../dev/e2e/clock-attempts.ts';
 import { command } from '../../dev/e2e/command.ts';
 import { copyCheckout } from '../../dev/e2e/copied-checkout.ts';
-import { findExercise } from '../exercises/catalog.ts';
+import { findExercise, SOLUTIONS } from '../exercises/catalog.ts';
 import { makeTemporaryFolder } from '../system/temporary-folder.ts';
 import type { Judgement } from './judged-once.ts';
 import { run } from './run.ts';
@@ -42,11 +42,8 @@ describe('a verdict is judged again, but only once, after a change to', () => {
 
   /** Each change stays, so each test differs from the one before it in a single ingredient. */
   const args = ['test', '01'];
-  const addCode = (path: string) =>
-    appendFileSync(
-      path,
-      `\nReflect.get({}, ${JSON.stringify(basename(path))});\nglobalThis.clearTimeout(undefined);\n`,
-    );
+  // The call does nothing, but the bundler can't know that, and has to keep it.
+  const addCode = (path: string) => appendFileSync(path, '\nglobalThis.clearTimeout(undefined);\n');
 
   test.for<[string, () => unknown]>([
     ['nothing, if the store is empty', () => {}],
@@ -88,8 +85,8 @@ describe('with an empty store', () => {
   test("the same text in another folder isn't judged again, and its story names that folder", async () => {
     const storyOf = async (name: string) => {
       const from = edited(name, TICK, "throw new Error('oops');");
-      const { report } = await json(['test', '01', 'own-events', '--from', from]);
-      return report.exercises[0]!.guarantees[0]!.story;
+      const [result] = await run([clock], { from, only: 'own-events' });
+      return result!.guarantees[0]!.story;
     };
     const adas = await storyOf('ada');
     let bens = '';
@@ -99,7 +96,7 @@ describe('with an empty store', () => {
   });
 
   test("a verdict from the worker's time limit isn't stored", async () => {
-    const [result] = await run([clock], { from: attempt('right', solution), timeoutMs: 0 });
+    const [result] = await run([clock], { from: SOLUTIONS, timeoutMs: 0 });
     expect(result?.guarantees[0]?.story).toContain('never finished');
     expect(storedFiles()).toEqual([]);
   });
