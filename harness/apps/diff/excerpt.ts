@@ -1,7 +1,13 @@
+// Shortens a step's side-by-side diff for `npm run diff`, so that it fits the screen. Each row gets a score for how
+// likely it is to show the bug, and a sliding window finds the consecutive lines with the best total on each side.
+// "Theirs" is the attempt, and "ours" is the solution.
 import type { CodeLine, DiffRow } from './rows.ts';
 import { type SideBySideLayout, sideBySide } from './side-by-side.ts';
 
-/** The most telling stretch of each side, within so many lines. It has no gaps but comments: a gap would look like the bug. */
+/**
+ * Renders the rows in at most `height` lines. Within the part shown of each side, only comments are left out, because a
+ * gap in the code would look like the bug.
+ */
 export function excerpt(
   rows: readonly DiffRow[],
   layout: SideBySideLayout,
@@ -34,13 +40,14 @@ export function excerpt(
 
 type Side = 'theirs' | 'ours';
 
-/** The line of a known mistake counts most, and then conditions and results. */
+/** Scores a row. A line that a known mistake changes counts most, then conditions and results that differ. */
 function worthOf(row: DiffRow, side: Side, { pointed }: SideBySideLayout): number {
   if (side === 'ours' && pointed?.includes(row.ours?.number ?? 0)) return 100;
   if (!row.differs) return 1;
   return row[side]?.tokens.some(({ text }) => /^(if|return|=>)$/.test(text)) ? 20 : 5;
 }
 
+/** So many lines of the solution are reserved before the attempt's lines take the remaining room. */
 const MIN_OURS = 3;
 /** Bounds the search in a huge step. */
 const MAX_ROWS = 300;

@@ -1,3 +1,6 @@
+// Locates the bug in an attempt by experiment: it replaces some steps of the attempt ("theirs") with those of the
+// solution ("ours"), and judges the result. If that passes, the replaced steps "mend" the code. `npm run diff` marks
+// faulty steps this way, and the feedback page about a class lists near misses.
 import type { Outcome } from '../../engine/guarantee/marking/judge.ts';
 import { attemptIn } from '../../workspace/exercises/attempts-folder.ts';
 import type { Exercise } from '../../workspace/exercises/catalog.ts';
@@ -42,7 +45,7 @@ export async function mendOf(
 ): Promise<Mend | undefined> {
   const red = guarantees.filter(isRed);
   const focus = focusOf(red)?.id;
-  // Each try would wait for the hang again.
+  // Code that hangs isn't tried, because each trial would wait for the hang again.
   if (focus === undefined || guarantees.some(isHang)) return undefined;
   const { steps: all } = await reviewJudged(exercise, code, guarantees);
   if (all.some(({ state }) => state === 'to do')) return undefined;
@@ -62,7 +65,10 @@ export async function mendOf(
   ];
   const judge = trialJudge(exercise, code, guarantees);
 
-  /** Gives their steps back in turn, the least likely first. One that makes the code red again fails by itself. */
+  /**
+   * Shrinks a mend by restoring the attempt's own steps one by one, the least suspect first. A step that makes the code
+   * red again is faulty by itself.
+   */
   const narrowed = async (mend: Mend): Promise<Mend> => {
     let { points } = mend;
     const needed = numbers.filter((step) => mend.steps.includes(step)).toReversed();

@@ -11,8 +11,9 @@ import { stepCodeOf } from './step-code.ts';
 import { likeliestOf, precedentsOf, suspectsAmong } from './suspects.ts';
 
 /**
- * The review of code that doesn't have the stub's steps, such as code from a blank class. No names pair its functions
- * with the solution's, so its counterexample does.
+ * What `npm run diff` prints for an attempt that doesn't have the stub's steps, such as code from a blank class. Its
+ * functions can't be paired with the solution's by name. So this shows the function that the counterexample points to,
+ * beside the step of the solution whose known mistakes fail most similarly.
  */
 export async function ownStructureText(
   review: Review,
@@ -39,7 +40,10 @@ export async function ownStructureText(
   ].join('\n\n');
 }
 
-/** One of their functions beside the solution's likeliest step, or without a name, all that was written in both files. */
+/**
+ * The rows that show the attempt's function `name` beside the solution's likeliest step. Without a name, they show all
+ * that the two files add to the stub.
+ */
 async function pairedRows(
   { result: { exercise }, checks }: Review,
   code: string,

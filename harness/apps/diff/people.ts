@@ -6,7 +6,8 @@ import { pasted, workingDirectory } from '../../workspace/exercises/typed-path.t
 import { checkoutsIn, type FoundCheckouts } from '../grade/checkouts.ts';
 
 /**
- * Those whose code is in a file, a checkout, a collected folder or an archive. With a name, only that person.
+ * Finds the people whose attempts `npm run diff` reviews. `typed` is the path of a file, a checkout, a collected folder
+ * or an archive. With a `name`, or a unique part of one, only that person is returned.
  *
  * @throws UserError if the name fits nobody, or several people
  */
@@ -35,7 +36,10 @@ export function peopleIn(
   );
 }
 
-/** A checkout is one person, whatever copies they keep in it. */
+/**
+ * The folder of attempts that `typed` names, if it has one for this exercise. Such a checkout counts as one person,
+ * whatever copies they keep in it.
+ */
 function folderWith(exercise: Exercise, typed: string): string | undefined {
   try {
     const folder = attemptsFolder(typed, workingDirectory());

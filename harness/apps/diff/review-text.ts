@@ -1,3 +1,5 @@
+// Formats a review (see review.ts) as `npm run diff` prints it: the likeliest faulty step beside the solution's, the
+// failure, a verdict on each step, and the mark.
 import { isRed } from '../../workspace/runner/focus.ts';
 import { paint } from '../../workspace/terminal/paint.ts';
 import { paragraph } from '../../workspace/terminal/paragraph.ts';
@@ -14,7 +16,10 @@ export interface ReviewLayout extends SideBySideLayout {
   readonly all: boolean;
 }
 
-/** The step to look at first, its counterexample, and a line for each step. Only evidence earns a step a `✗`. */
+/**
+ * The text of a review. A step gets a `✗` only if there's evidence against it, from `mend` or from `isConvicted`. A
+ * step that's merely suspected gets a `?`.
+ */
 export function reviewText(
   { result, grade, checks, steps }: Review,
   view: ReviewLayout,
@@ -92,7 +97,7 @@ function isConvicted(step: ReviewedStep, all: readonly ReviewedStep[]): boolean 
 /** With what the command says before and after, that's a screen of 40 lines. */
 const MAX_LINES = 33;
 const MIN_CODE_LINES = 10;
-/** With more, nobody would know which one it is. */
+/** How many similar known mistakes are named. With more, the list wouldn't help to tell which one applies. */
 const MAX_NAMED = 3;
 /** Longer lines of text are hard to read. */
 const PROSE_COLUMNS = 100;

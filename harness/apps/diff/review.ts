@@ -1,3 +1,5 @@
+// Gathers what `npm run diff` shows about one attempt: its verdicts, its mark, and for each step how it differs from
+// the solution and whether it may have the bug. The *-text.ts files and own-structure.ts format the result.
 import { hasSteps, writtenSteps } from '../../attempt/steps.ts';
 import type { Outcome } from '../../engine/guarantee/marking/judge.ts';
 import { stepsNamed } from '../../engine/guarantee/marking/mark.ts';
@@ -26,11 +28,17 @@ export interface Review {
   readonly grade: ExerciseGrade;
   /** The public guarantees, and then the private ones, which need all steps. */
   readonly checks: readonly JudgedGuarantee[];
-  /** None in a project, if the code has a structure of its own, or if a missing bracket hides where a step ends. */
+  /**
+   * The steps, compared with the solution's. Empty in a project, if the code has a structure of its own, or if a
+   * missing bracket hides where a step ends.
+   */
   readonly steps: readonly ReviewedStep[];
 }
 
-/** `from` is the folder of attempts that has `code` in it, or undefined for this checkout. */
+/**
+ * Judges and grades an attempt, and compares it with the solution. `from` is the folder of attempts that has `code` in
+ * it, or undefined for this checkout.
+ */
 export async function review(
   exercise: Exercise,
   code: string,
@@ -41,7 +49,7 @@ export async function review(
   return { result, grade, ...(await reviewJudged(exercise, code, grade.guarantees)) };
 }
 
-/** The same for code whose verdicts are known. */
+/** Compares already judged code with the solution, step by step, without running the code again. */
 export async function reviewJudged(
   exercise: Exercise,
   code: string,

@@ -1,3 +1,7 @@
+// The diff algorithm of `npm run diff`: it pairs the lines of an attempt ("theirs") with those of the solution
+// ("ours"), ignoring renamed identifiers. Declarations are paired first, and then their lines are aligned by
+// similarity. Lines are compared by their "shape", which is their tokens with each name that the author chose replaced
+// by `@`. Lines of equal shape still differ if their names contradict the renaming that fits the whole file best.
 import type { CodeToken } from '../../attempt/outline.ts';
 import { bestPairing } from '../../attempt/pairing.ts';
 import type { StepCode } from './step-code.ts';
@@ -6,7 +10,7 @@ export interface CodeLine {
   readonly number: number;
   readonly text: string;
   readonly tokens: readonly CodeToken[];
-  /** Whether a declaration begins with it. */
+  /** Whether this is the first line of a declaration. */
   readonly isFirst: boolean;
 }
 
@@ -23,9 +27,11 @@ export interface DiffRow {
  * arguments and the wrong field are differences.
  */
 export function rowsOf(theirs: StepCode, solution: StepCode): readonly (readonly DiffRow[])[] {
-  const steps = theirs.steps.map((_, i) => paired(blocksOf(theirs, i), blocksOf(solution, i)));
+  const steps = theirs.steps.map((_, i) =>
+    paired(declarationsOf(theirs, i), declarationsOf(solution, i)),
+  );
   const given = theirs.given.flatMap(({ tokens }) => tokens.map(nameOf));
-  const renamed = renaming(
+  const renamed = inferRenaming(
     steps.flat().filter(({ differs }) => !differs),
     given,
   );
@@ -66,8 +72,8 @@ interface Block {
   readonly lines: readonly CodeLine[];
 }
 
-/** Functions come before fields. */
-function blocksOf({ lines, steps }: StepCode, step: number): readonly Block[] {
+/** The declarations of a step, without blank lines. Those of several lines (functions) come before the fields. */
+function declarationsOf({ lines, steps }: StepCode, step: number): readonly Block[] {
   const blocks = (steps[step] ?? []).map(({ name, firstLine, lastLine, tokens }) => {
     const byLine = new Map<number, CodeToken[]>(tokens.map(({ line }) => [line, []]));
     for (const token of tokens) byLine.get(token.line)?.push(token);
@@ -102,7 +108,7 @@ function paired(theirs: readonly Block[], ours: readonly Block[]): readonly Diff
   return compact(rows.toSpliced(last, 0, ...others));
 }
 
-/** Where both sides have lines without a partner, those stand next to each other. */
+/** Merges each run of unpaired lines into shared rows, so that the two sides stand next to each other. */
 function compact(rows: readonly DiffRow[]): readonly DiffRow[] {
   const result: DiffRow[] = [];
   let [left, right]: [CodeLine[], CodeLine[]] = [[], []];
@@ -151,7 +157,7 @@ function shapeOf(line: CodeLine | undefined): string {
   return (line?.tokens ?? []).map(({ text, scope }) => (scope ? '@' : text)).join(' ');
 }
 
-/** For a row whose lines have one shape: each name of theirs, with ours in the same place. */
+/** For a row whose lines have the same shape: each name in their line, with the name at that position in ours. */
 function namesIn({ theirs, ours }: DiffRow): readonly (readonly [string, string])[] {
   return (theirs?.tokens ?? []).flatMap((token, i) =>
     token.scope === undefined ? [] : [[nameOf(token), nameOf(ours?.tokens[i])] as const],
@@ -162,8 +168,14 @@ function nameOf(token: CodeToken | undefined): string {
   return `${token?.scope} ${token?.text}`;
 }
 
-/** One name of ours for each of theirs. Those that the stub has given stay, and then the commonest pairs win. */
-function renaming(rows: readonly DiffRow[], given: readonly string[]): ReadonlyMap<string, string> {
+/**
+ * Maps their names to ours, one to one. Names that the stub has `given` map to themselves, and among the others, the
+ * pairs that occur most often in `rows` win.
+ */
+function inferRenaming(
+  rows: readonly DiffRow[],
+  given: readonly string[],
+): ReadonlyMap<string, string> {
   const votes = new Map<string, { pair: readonly [string, string]; count: number }>();
   for (const pair of rows.flatMap(namesIn)) {
     const key = pair.join('\n');
@@ -179,5 +191,5 @@ function renaming(rows: readonly DiffRow[], given: readonly string[]): ReadonlyM
   return renamed;
 }
 
-/** Brackets and `this` alone give two lines about a third in common. */
+/** Lines with a lower share of common tokens aren't paired. Brackets and `this` alone give about a third. */
 const LEAST_IN_COMMON = 0.4;

@@ -1,9 +1,10 @@
+// Prints the rows of a diff (see rows.ts) for the terminal, with the attempt on the left and the solution on the right.
 import { paint } from '../../workspace/terminal/paint.ts';
 import { visible } from '../../workspace/terminal/visible.ts';
 import { type CodeLine, markedLines, type DiffRow } from './rows.ts';
 
 export interface SideBySideLayout {
-  /** `theirs` or `yours` */
+  /** The heading of the attempt's column: `theirs` or `yours`. */
   readonly name: string;
   readonly columns: number;
   /** Lines of the solution that get an arrow. */
@@ -70,7 +71,7 @@ function broken(text: string, width: number): readonly string[] {
   return [...parts, rest];
 }
 
-/** With fewer columns, most lines of code would be broken. */
+/** The narrowest terminal that gets two columns. In a narrower one, most lines of code would be broken. */
 const SIDE_BY_SIDE_FROM = 100;
-/** A line number, an arrow, and a sign. */
+/** The characters before each line of code: its number, an arrow, and a sign. */
 const GUTTER = 7;

@@ -1,3 +1,5 @@
+// Divides an attempt and the solution into the exercise's steps, so that they can be compared step by step. A step
+// consists of its own functions, and of the helpers and fields that those use, directly or indirectly.
 import { type Declaration, FILE, outlineOf } from '../../attempt/outline.ts';
 import type { StepFunctions } from '../../attempt/steps.ts';
 
@@ -5,16 +7,19 @@ import type { StepFunctions } from '../../attempt/steps.ts';
 export interface StepCode {
   readonly lines: readonly string[];
   readonly isBalanced: boolean;
-  /** What's as it came with the stub. */
+  /** The declarations that are unchanged from the stub. */
   readonly given: readonly Declaration[];
   /**
-   * For each step: the helpers and fields that its functions use, and then those. One more entry has what was written
-   * outside the steps. What came with the stub, and is unchanged, is in none.
+   * The declarations of each step: the helpers and fields that its functions use, followed by those functions. A last
+   * entry has what was written outside the steps. Helpers and fields that both files leave as in the stub are omitted.
    */
   readonly steps: readonly (readonly Declaration[])[];
 }
 
-/** Divides their code and the solution. What only one of them has changed in the stub is in both, to compare it. */
+/**
+ * Divides the attempt and the solution. A declaration of the stub that only one file has changed is listed for both, so
+ * that the two versions can be compared.
+ */
 export function stepCodeOf(
   texts: readonly [theirs: string, solution: string],
   stub: string,
@@ -33,7 +38,7 @@ export function stepCodeOf(
     const own = new Set(steps.flat());
     const divided = steps.map((names) => {
       const found = new Set(names.flatMap((name) => byName.get(name) ?? []));
-      // A set goes on to what was added meanwhile.
+      // Iterating over a set also visits what's added meanwhile, so this finds indirect uses, too.
       for (const { tokens } of found) {
         for (const { text, scope } of tokens) {
           const used = scope && byName.get(scope === FILE ? text : `${scope}.${text}`);

@@ -1,3 +1,7 @@
+// Guesses which step of an attempt has the bug, without running any code. A step is suspect if it differs from the
+// solution and a failing guarantee needs it. Suspects are ranked by the exercise's known mistakes ("precedents"): one
+// counts against a step if it changes lines where the attempt differs, and the more so, the more its failure message
+// resembles the attempt's. mend.ts can then test the guess.
 import { editsIn } from '../../engine/guarantee/under-test/mistakes.ts';
 import { withoutMarks } from '../../engine/guarantee/under-test/stub-marks.ts';
 import type { Verdict } from '../../engine/guarantee/verdict.ts';
@@ -32,13 +36,13 @@ export interface ReviewedStep {
   readonly rows: readonly DiffRow[];
   /** `same` is the solution's code but for its names. A `suspect` may have the bug. */
   readonly state: 'same' | 'passes' | 'suspect' | 'to do';
-  /** The guarantees that need it, and fail. */
+  /** The failing guarantees that need this step. */
   readonly red: readonly JudgedGuarantee[];
-  /** Those that need it and the fewest other steps. */
+  /** The guarantees that are most specific to this step: they need it, and the fewest other steps. */
   readonly own: readonly JudgedGuarantee[];
-  /** How much speaks for a bug in it. 0 is nothing. */
+  /** How much evidence there is for a bug in this step. 0 is none. */
   readonly weight: number;
-  /** The known mistakes in it that fail like their code, the most similar first. */
+  /** The known mistakes in this step that fail like the attempt, the most similar first. */
   readonly alike: readonly Precedent[];
 }
 
@@ -81,7 +85,7 @@ export function suspectsAmong(
     const step = { number, rows, red, own, weight: 0, alike: [] };
     if (rows.some(({ theirs }) => theirs && failed.some(({ line }) => line === theirs.number)))
       return { ...step, weight: THROWS, state: 'suspect' };
-    if (written[i] === false && !answers(rows)) return { ...step, state: 'to do' };
+    if (written[i] === false && !returnsValue(rows)) return { ...step, state: 'to do' };
     if (!rows.some(({ differs }) => differs)) return { ...step, state: 'same' };
     if (red.length === 0) return { ...step, state: 'passes' };
     return { ...step, ...evidence(i, steps, red, failed, precedents), state: 'suspect' };
@@ -102,7 +106,7 @@ export function neverRan(checks: readonly JudgedGuarantee[]): boolean {
 }
 
 /** Whether their step returns something. Even a constant is an answer that can be wrong. */
-function answers(rows: readonly DiffRow[]): boolean {
+function returnsValue(rows: readonly DiffRow[]): boolean {
   const words = rows.flatMap(({ theirs }) => theirs?.tokens ?? []).map(({ text }) => text);
   return !words.includes('todo') && /\breturn [^}]/.test(words.join(' '));
 }
@@ -138,7 +142,10 @@ function evidence(
   };
 }
 
-/** A mistake can't be in a line that they have, too, unless they've added one next to it. */
+/**
+ * Whether a step's rows may contain a known mistake: the attempt has to differ in a line that the mistake changes, or
+ * add a line next to it.
+ */
 function mayHave(rows: readonly DiffRow[], { lines }: Precedent): boolean {
   return rows.some(
     ({ ours, differs }, i) =>
@@ -147,16 +154,16 @@ function mayHave(rows: readonly DiffRow[], { lines }: Precedent): boolean {
   );
 }
 
-/** Numbers don't count. */
+/** The words of a failure message, without its numbers, which vary from run to run. */
 function wordsIn(sentence: string): ReadonlySet<string> {
   return new Set(sentence.match(/[a-z]{2,}/gi));
 }
 
 /** A step with this share of the likeliest one's weight stays a suspect. */
 const CLOSE_SECOND = 0.5;
-/** Half the words in common count a sixteenth. */
+/** The exponent on the similarity of two sentences. With half the words in common, a mistake counts a sixteenth. */
 const SHARPNESS = 4;
 /** The share of words that two sentences have in common if they differ only in their values. */
 const ALIKE = 0.8;
-/** More than all known mistakes weigh. */
+/** The weight of a step that threw an error, which is more than all known mistakes weigh together. */
 const THROWS = 1000;

@@ -1,4 +1,6 @@
-// How a row of the questions file finds its question again in a later run.
+// When grading can't tell which file counts or whose it is, it writes a question with lettered candidates to a
+// spreadsheet, where the instructor answers it. This file reads those answers back in a later run. Each row finds its
+// question again by a key, which is a hash of the files that the question was about.
 import { createHash } from 'node:crypto';
 import type { Exercise } from '../../workspace/exercises/catalog.ts';
 import { rowsIn, type SheetRow } from './sheet.ts';
@@ -11,7 +13,7 @@ export interface MarkSheet {
 }
 
 export interface MarkRow extends SheetRow {
-  /** Of the question that this row is about, in whichever column. */
+  /** The key of the question that this row answers, in whichever column it stands. */
   readonly key: string | undefined;
 }
 
@@ -21,7 +23,7 @@ export interface ChosenCandidate {
   readonly candidate: string;
 }
 
-/** By a question's key. */
+/** The instructor's choices, by the key of their question. */
 export type ChosenCandidates = ReadonlyMap<string, ChosenCandidate>;
 
 /** What the key of a row in a questions file stands for. */

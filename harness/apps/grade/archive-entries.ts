@@ -1,3 +1,6 @@
+// Lists the entries of ZIP and tar files in memory, for archive.ts. Students' uploads may be huge, damaged or cut off,
+// so sizes are limited, and each failure has a sentence for the instructor. The numeric offsets are those of the ZIP
+// specification (PKWARE's APPNOTE.TXT) and of the ustar header.
 import { constants, crc32, gunzipSync, inflateRawSync } from 'node:zlib';
 import { Parser } from 'tar';
 import { decodedNames, western } from './code-pages.ts';
@@ -8,7 +11,7 @@ import { tried } from '../../workspace/system/tried.ts';
 interface Entries {
   /** Their names are paths. A folder's ends with a slash. */
   readonly entries: readonly Item[];
-  /** Why there may have been more. */
+  /** Why the list may be incomplete. */
   readonly trouble?: string | undefined;
 }
 
@@ -69,7 +72,7 @@ export function zipEntries(bytes: Buffer, maxBytes: number): Entries {
 
 type Triple = [number, number, number];
 
-/** Empty if there's no such extra field. */
+/** The data of a ZIP entry's extra field with this id. Empty if there's no such field. */
 function fieldIn(extra: Buffer, id: number): Buffer {
   for (let at = 0, end = 0; at + 4 <= extra.length; at = end) {
     end = at + 4 + extra.readUInt16LE(at + 2);
@@ -78,7 +81,11 @@ function fieldIn(extra: Buffer, id: number): Buffer {
   return extra.subarray(0, 0);
 }
 
-/** What comes before a cut or a damaged header is kept. @throws if gzip finds damage, or more than `maxBytes` */
+/**
+ * Reads a tar file, gzipped or not. The entries before a cut or a damaged header are kept.
+ *
+ * @throws if gzip finds damage, or more than `maxBytes`
+ */
 export function tarEntries(packed: Buffer, maxBytes: number): Entries {
   // Browsers unpack a .tar.gz on its way and keep its name, so the first bytes decide.
   const isZipped = packed[0] === 0x1f && packed[1] === 0x8b;
@@ -114,7 +121,10 @@ export function tarEntries(packed: Buffer, maxBytes: number): Entries {
   return { entries: [...entries.values()], trouble };
 }
 
-/** The parser reads all names as UTF-8, which makes Müller and Möller the same. The headers have their bytes. */
+/**
+ * Decodes a name that isn't UTF-8 from the raw header, which is the last block of `before`. The tar parser reads all
+ * names as UTF-8, which would make Müller and Möller the same.
+ */
 function legacyName(path: string, before: Buffer): string {
   const field = (from: number, to?: number) =>
     before.subarray(from, to).toString('latin1').split('\0')[0];
@@ -133,11 +143,11 @@ const PASSWORD = 'it has a password, so unpack it yourself';
 const CUT_OFF = "it's cut off, so ask for it again";
 /** Unpacks what there is of a stream that's cut off. */
 const LENIENT = { finishFlush: constants.Z_SYNC_FLUSH };
-/** A size or a position that stands in the extra field 1 instead. */
+/** In place of a size or an offset, this value means that the real one is in the ZIP64 extra field (id 1). */
 const IN_ZIP64 = 0xffffffff;
-/** So many fit into half a gigabyte of memory. */
+/** So many entries fit into half a gigabyte of memory. */
 const MAX_ENTRIES = 200_000;
-/** Stored and deflated. */
+/** The supported compression methods of ZIP: stored and deflated. */
 const METHODS = [0, 8];
 /** A tar file consists of blocks of so many bytes, and ends with empty ones. */
 const BLOCK = 512;

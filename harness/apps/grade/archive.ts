@@ -1,3 +1,4 @@
+// Recognises archives among the hand-ins, and presents a ZIP or tar file as a folder that search.ts can walk through.
 import { tarEntries, zipEntries } from './archive-entries.ts';
 import { type Item, refuse } from './item.ts';
 import { TOO_LARGE } from './left-out.ts';
@@ -5,16 +6,16 @@ import { tried } from '../../workspace/system/tried.ts';
 
 export const ARCHIVE = /\.(zip|7z|rar|tar|tgz|tar(-\d+)?\.(gz|bz2|xz|zst))$/i;
 
-/** Its first bytes decide. One that's only called so is a damaged one. */
+/** Whether a file is an archive, by its first bytes or its name. One that only has the name counts as damaged. */
 export function isArchive(item: Item): boolean {
   return item.list === undefined && (ARCHIVE.test(item.name) || formatOf(item) !== undefined);
 }
 
 /**
- * An archive as a folder, and why its end is missing. It stays in memory, so no name is too long for the disk, leads
- * out of a folder, or overwrites one that differs in case.
+ * Opens an archive as a folder. `trouble` says why entries may be missing. The contents stay in memory, so no name is
+ * too long for the disk, leads out of a folder, or overwrites one that differs in case.
  *
- * @throws an error that says why it can't
+ * @throws an error that says why the archive can't be opened
  */
 export function opened(archive: Item): { folder: Item; trouble: string | undefined } {
   const format = formatOf(archive);
@@ -37,7 +38,7 @@ function formatOf(item: Item): string | undefined {
   return Object.entries(SIGNATURES).find(([, pattern]) => pattern.test(start))?.[0];
 }
 
-/** Each entry's name is its path, and is read from `at` on. */
+/** Builds a folder from a flat list of entries, whose names are paths. `at` is the folder's depth in those paths. */
 function folderOf(name: string, entries: readonly Item[], at = 0): Item {
   const list = () => {
     const files: Item[] = [];
@@ -56,11 +57,13 @@ function folderOf(name: string, entries: readonly Item[], at = 0): Item {
   return { name, size: 0, list, read: () => refuse("it's a folder") };
 }
 
-/** In hexadecimal. A tar file is gzipped, or says `ustar`. The others are RAR, 7z, xz, bzip2 and zstd. */
+/**
+ * The formats' magic numbers, in hex. A tar file is gzipped, or says `ustar`. `other` is RAR, 7z, xz, bzip2 and zstd.
+ */
 const SIGNATURES = {
   zip: /^504b(0304|0506|0708|3030)/,
   tar: /^(1f8b|.{514}7573746172(00|202000))/,
   other: /^(526172211a07|377abcaf271c|fd377a585a00|425a683.3141|28b52ffd)/,
 };
-/** In bytes, packed or not. A checkout with its packages has half of it. */
+/** The most bytes in an archive, packed or unpacked. A checkout with its packages has half as many. */
 const MAX_IN_ARCHIVE = 300_000_000;

@@ -1,3 +1,7 @@
+// Turns the paths given to `npm run grade` or `npm run diff` into one `Checkout` for each person, with a folder of
+// attempts that can be judged. search.ts finds the files, work.ts groups them by person, and enrolled.ts matches the
+// people with the class list. This file runs those stages, gives each person a unique name, and attaches the questions
+// for the instructor. A "row" is a person's row in the table of grades, and a "way" is a path that may enter archives.
 import { basename, dirname, join } from 'node:path';
 import { attemptsFolder } from '../../workspace/exercises/attempts-folder.ts';
 import { exercises, placeOf } from '../../workspace/exercises/catalog.ts';
@@ -56,7 +60,7 @@ export interface Checkout extends Enrolment {
 }
 
 interface Options {
-  /** They say whose a doubtful hand-in is. */
+  /** The instructor's answers, which say whose a doubtful hand-in is. */
   readonly answers?: ChosenCandidates;
   /** Whether a folder is one student's upload, whatever is in it. */
   readonly isOneUpload?: boolean;
@@ -75,7 +79,10 @@ export function checkoutsIn(typed: string): FoundCheckouts {
   return checkoutsAmong([typed]);
 }
 
-/** The same for several. A course platform's files may be among them one by one. */
+/**
+ * Finds the people in several folders or archives. A course platform's files may also be given one by one. With a class
+ * list, each of its students gets a checkout, even without a hand-in.
+ */
 export function checkoutsAmong(
   typed: readonly string[],
   roster?: Roster,
@@ -91,8 +98,8 @@ export function checkoutsAmong(
   const { rows, ownerQuestions } = roster
     ? enrolled(handIns, roster, leftOut, answers)
     : { rows: handIns.map(withPlatformId), ownerQuestions: [] };
-  const names = numbered(rows.map(namerOf(rows)));
-  const paths = numbered(rows.map(({ way }) => pathOf(way)));
+  const names = madeUnique(rows.map(namerOf(rows)));
+  const paths = madeUnique(rows.map(({ way }) => pathOf(way)));
   const accounts = new Set(handIns.flatMap(({ upload }) => (upload ? accountOf(upload) : [])));
   const chosen = rows.map((row) =>
     (row.trouble ?? row.folder) ? row.attempts : counted(row, leftOut),
@@ -234,14 +241,14 @@ function uploadIn(typed: string, leftOut: LeftOut): readonly EnrolledRow[] | und
 
 function rowsIn(typed: string, isOneOfMany: boolean, leftOut: LeftOut): readonly EnrolledRow[] {
   const path = typedPath(typed, workingDirectory());
-  if (path === undefined) return [alone(typed)];
+  if (path === undefined) return [singlePersonRow(typed)];
   const isUpload = isOneOfMany && uploadNamed(basename(path)) !== undefined;
   const [item, place] = [itemAt(path), placeOf(path)];
   const isAttempt = item.list
     ? item.name.toLowerCase() === place?.exercise.id && !hasHandIns(item)
     : /\.ts$/i.test(path) && !isArchive(item);
   if (place !== undefined && (place.isOurs || isAttempt) && !isUpload) {
-    if (item.size <= MAX_BYTES) return [alone(typed)];
+    if (item.size <= MAX_BYTES) return [singlePersonRow(typed)];
     const trouble = new UserError(`${typed} isn't graded: ${TOO_LONG}.`, NEXT);
     return [{ way: [typed], attempts: [], trouble }];
   }
@@ -255,14 +262,14 @@ function rowsIn(typed: string, isOneOfMany: boolean, leftOut: LeftOut): readonly
     person && row.way.length === 1 ? { ...row, name: person.name, taught: around?.taught } : row,
   );
   if (rows.length > 0) return rows;
-  if (!isArchive(item) && place === undefined) return [alone(typed)];
-  // The row says it.
+  if (!isArchive(item) && place === undefined) return [singlePersonRow(typed)];
+  // The row's own trouble will say why it has no attempts, so that sentence needn't be listed twice.
   if (leftOut.about(way) === leftOut.sentences.at(-1)) leftOut.sentences.pop();
   return [{ way, attempts: [] }];
 }
 
-/** It also knows a single file, and the folder of one exercise. */
-function alone(typed: string): EnrolledRow {
+/** The row for a path that's one person's work: a checkout, a single file, or the folder of one exercise. */
+function singlePersonRow(typed: string): EnrolledRow {
   try {
     return { way: [typed], attempts: [], folder: attemptsFolder(typed, workingDirectory()) };
   } catch (error) {
@@ -271,7 +278,10 @@ function alone(typed: string): EnrolledRow {
   }
 }
 
-/** Adds what rooms know. Anybody can hand in a `room.json`, so one that's next to other people's work isn't believed. */
+/**
+ * Adds the names, the absentees and the taught exercises that a classroom recorded when it collected the work. Anybody
+ * can hand in a `room.json`, so one that's next to other people's work isn't believed.
+ */
 function withRooms(
   works: readonly Work[],
   rooms: Search['rooms'],
@@ -329,7 +339,7 @@ function assembled(work: Work, attempts: Work['attempts'], leftOut: LeftOut): st
   return folder;
 }
 
-/** Two people with one name get their id or their path as well. */
+/** Returns a function that gives a row its display name. Namesakes get their id or their path as well. */
 function namerOf(rows: readonly EnrolledRow[]): (row: EnrolledRow) => string {
   // Blackboard's names begin with the assignment's, and both may have underscores.
   const users = rows.map(({ upload }) => upload).filter((it) => it?.platform === 'Blackboard');
@@ -349,8 +359,11 @@ function namerOf(rows: readonly EnrolledRow[]): (row: EnrolledRow) => string {
   };
 }
 
-/** Results are told apart by path and by name, but two files may differ only in their Unicode form. */
-function numbered(names: readonly string[]): readonly string[] {
+/**
+ * Makes names unique by appending `#2`, `#3` and so on. Results are told apart by path and by name, but two files may
+ * differ only in their Unicode form.
+ */
+function madeUnique(names: readonly string[]): readonly string[] {
   const taken = new Set<string>();
   for (const name of names) {
     let free = name;

@@ -1,4 +1,6 @@
-// The files that could count as one person's attempt at one exercise, and the mark that each would get.
+// A hand-in may have several files that could be the attempt at one exercise. This file lists those candidates, grades
+// the ones that don't count by default ("rivals"), and swaps in the one that the instructor has chosen by its letter in
+// the questions file.
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { attemptIn } from '../../workspace/exercises/attempts-folder.ts';
@@ -74,8 +76,8 @@ export function documentsOf({ others, rivals }: CandidateChoice): readonly Candi
 }
 
 /**
- * Everybody's work with the files that the instructor has chosen, and all that the key of a choice can stand for.
- * That's known before any code is judged, so a wrong answer costs no waiting.
+ * Returns everybody's work with the files that the instructor has chosen, and in `asked`, the exercise and the people
+ * that each choice's key stands for. Both are known before any code is judged, so a wrong answer is reported at once.
  */
 export function applyAnswers(
   handIns: readonly Checkout[],
@@ -152,6 +154,6 @@ function mayBeCode({ way, read }: Candidate): boolean {
   return length > 0 && length <= MAX_BYTES;
 }
 
-/** Each takes seconds to judge. The others are only listed. */
+/** Each rival takes seconds to judge, so any beyond this number are only listed. */
 const MAX_RIVALS = 8;
 const MAX_COPIED_BYTES = 50_000_000;

@@ -1,3 +1,6 @@
+// Decodes file names in archives that aren't UTF-8, so that students' names come out right. It tries several legacy
+// code pages, and takes the one whose result has the fewest "oddities": character sequences that real names rarely
+// have.
 import { isUtf8 } from 'node:buffer';
 import { tried } from '../../workspace/system/tried.ts';
 
@@ -18,7 +21,10 @@ export function decodedNames(names: readonly Buffer[]): readonly string[] {
   );
 }
 
-/** Code page 850 has all Latin letters of 437 in the same places. Latin-1 is taken if it makes more of them letters. */
+/**
+ * Decodes a Western European name as code page 850, which has all Latin letters of 437 in the same places, or as
+ * Latin-1 if that gives fewer oddities.
+ */
 export function western(bytes: Buffer): string {
   const [latin, dos] = [bytes.toString('latin1'), byTable(bytes, CP850)];
   return oddities(latin) < oddities(dos) ? latin : dos;
@@ -53,7 +59,7 @@ const CODE_PAGES = [
 ];
 /** So many names are enough to tell. An archive with `node_modules` may have a hundred times as many. */
 const MAX_SAMPLES = 2000;
-/** From 0x80 on. */
+/** The characters of the DOS code pages 850 and 852, from the byte 0x80 on. */
 const CP850 =
   'ÇüéâäàåçêëèïîìÄÅÉæÆôöòûùÿÖÜø£Ø×ƒáíóúñÑªº¿®¬½¼¡«»░▒▓│┤ÁÂÀ©╣║╗╝¢¥┐└┴┬├─┼ãÃ╚╔╩╦╠═╬¤ðÐÊËÈıÍÎÏ┘┌█▄¦Ì▀ÓßÔÒõÕµþÞÚÛÙýÝ¯´\u00AD±‗¾¶§÷¸°¨·¹³²■\u00A0';
 const CP852 =

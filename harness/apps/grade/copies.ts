@@ -1,3 +1,5 @@
+// The copy check of `npm run grade`: finds attempts that equal the solution or each other apart from names, comments
+// and layout, by comparing their digests (see digest.ts), and words the remarks about them.
 import { existsSync, readFileSync } from 'node:fs';
 import { oncePerCommand } from '../../base/invocation.js';
 import { type Exercise, exercises, numberOf } from '../../workspace/exercises/catalog.ts';
@@ -9,7 +11,7 @@ import type { Graded } from './grade-checkout.ts';
 
 /** Those who have the same code for some exercises. */
 export interface CopiedCode {
-  /** `01` */
+  /** The numbers of those exercises, such as `01`. */
   readonly numbers: readonly string[];
   readonly isSolution: boolean;
   readonly people: readonly Graded[];
@@ -78,7 +80,7 @@ export function copiedSteps(person: Graded, copies: readonly CopiedCode[]): read
   });
 }
 
-/** A solution is parsed once for the whole class. */
+/** For each step of an exercise, whether the brief dictates its code. Cached, so a solution is parsed only once. */
 function dictatedIn(id: string): readonly boolean[] {
   return oncePerCommand(`dictated steps of ${id}`, () =>
     exercises()

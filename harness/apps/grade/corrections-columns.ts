@@ -1,3 +1,6 @@
+// Works out which columns of an instructor's corrections spreadsheet have the person, the exercise, the mark and the
+// comment, for corrections.ts. The header may be missing or in another language. If two columns could be the mark,
+// that's an error, because a guess could give students wrong marks.
 import type { MarkRow } from './answers.ts';
 import { GENERATED } from './question-sheet.ts';
 
@@ -5,14 +8,14 @@ import { GENERATED } from './question-sheet.ts';
 export interface CorrectionColumns {
   /** The rows below the header. */
   readonly rows: readonly MarkRow[];
-  /** Of the person, the exercise, the mark and the comment. -1 if there's no such column. */
+  /** The column indexes of the person, the exercise, the mark and the comment. -1 if there's no such column. */
   readonly places: readonly number[];
   readonly width: number;
-  /** What was taken by its place or left out, in sentences. */
+  /** Sentences for the instructor about columns that were recognised only by their position, or ignored. */
   readonly notices: readonly string[];
 }
 
-/** Tells the content of a row from titles. */
+/** Recognises the cells of a data row, so that such a row isn't mistaken for the header. */
 interface Known {
   isPerson(cell?: string): boolean;
   isExercise(cell?: string): boolean;
@@ -67,7 +70,7 @@ export function columnsOf(
   return { rows, places, width: titles.length, notices };
 }
 
-/** A title may stand above the header, and the header may be in another language. */
+/** Finds the header row, if there is one. A title may stand above it, and it may be in another language. */
 function headerIn(rows: readonly MarkRow[], { isPerson, isExercise }: Known): MarkRow | undefined {
   const first = rows.findIndex(({ cells }) => isPerson(cells[0]) && isExercise(cells[1]));
   const above = first < 0 ? rows : rows.slice(0, first);

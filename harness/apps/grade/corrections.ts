@@ -1,3 +1,6 @@
+// Lets the instructor override the tests' marks. `readCorrections` validates the rows of a spreadsheet (person,
+// exercise, mark, comment), which is the file of --corrections or of --questions. `corrected` applies them to a
+// person's grade, along with the course's weights and its cap on the points for unsafe code.
 import { UserError } from '../../base/user-error.js';
 import { type Exercise, fitting, numberOf } from '../../workspace/exercises/catalog.ts';
 import { guaranteeTable } from '../../workspace/exercises/guarantee-table.ts';
@@ -172,7 +175,10 @@ function pointsIn(mark: string, of: number): number | undefined {
   return Number((Number(number) * (percent ? of / 100 : 1)).toFixed(2));
 }
 
-/** People type names without capitals or ids. A spreadsheet curls apostrophes, and drops the zeros before a number. */
+/**
+ * The people whom a typed name may mean. The match is lenient, because instructors leave out capitals and ids, and a
+ * spreadsheet curls apostrophes and drops the zeros before a number.
+ */
 function peopleCalled(typed: string, people: readonly Person[]): readonly Person[] {
   const exact = people.filter(({ name, checkout }) => name === typed || checkout === typed);
   const { compare } = new Intl.Collator('en', {
@@ -188,8 +194,10 @@ function peopleCalled(typed: string, people: readonly Person[]): readonly Person
 }
 
 /**
- * @param cap The percentage of an exercise's points that unsafe code may get. A correction goes before it.
- * @param weights By id. They replace those of saved results.
+ * Returns a person's grade with the instructor's corrections, cap and weights applied.
+ *
+ * @param cap The percentage of an exercise's points that unsafe code may get. A corrected mark isn't capped.
+ * @param weights By exercise id. They replace those of saved results.
  */
 export function corrected(
   person: Graded,

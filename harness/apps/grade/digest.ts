@@ -1,3 +1,5 @@
+// Fingerprints of attempts, for the copy check in copies.ts. Code is reduced to its tokens, with the author's own names
+// replaced by numbers, so that renaming or reformatting doesn't hide a copy.
 import { createHash } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { type Declaration, outlineOf } from '../../attempt/outline.ts';
@@ -7,12 +9,15 @@ import { asGivenTo } from '../../attempt/former-given.ts';
 import { unwrittenStub } from '../../workspace/exercises/stub-in-git.ts';
 import { stepCodeOf } from '../diff/step-code.ts';
 
-/** It's the same for the same code, whatever its names, comments, spaces, quotes, semicolons and modifiers. */
+/**
+ * A hash of code that ignores its names, comments, spaces, quotes, semicolons and modifiers. Huge code is hashed as it
+ * is.
+ */
 export function digestOf(code: string): string {
   return hashOf(isHuge(code) ? code : withoutNames(outlineOf(code).declarations));
 }
 
-/** For each step, whether it has the solution's code in that sense. */
+/** For each step, whether the attempt has the solution's code, apart from what `digestOf` ignores. */
 export function stepsLikeSolution(exercise: Exercise, code: string): readonly boolean[] {
   if (!isComparable(exercise, code)) return [];
   const solution = asGivenTo(code, solutionOf(exercise));
@@ -61,7 +66,9 @@ function isHuge(code: string): boolean {
   return code.length > MAX_CHARACTERS || code.split('\n').some(({ length }) => length > MAX_LINE);
 }
 
-/** Also the digest that the saved results of release 811bf451 have for some code. Names count in that one. */
+/**
+ * The digest of some code, and the one that the saved results of release 811bf451 have for it, in which names count.
+ */
 export function digestsOf(code: string): readonly string[] {
   const bare = code.replaceAll(/\/\/.*|\/\*[^]*?(?:\*\/|$)/g, '').replaceAll(/[\s;,'"]/g, '');
   return [digestOf(code), hashOf(bare)];

@@ -1,4 +1,5 @@
-// Matches hand-ins with the students of a class list, and asks where that's in doubt.
+// Matches hand-ins with the students of a class list (--roster), for checkouts.ts. Where a hand-in fits nobody or
+// several students, or it's unclear whether one counts, the instructor gets a question instead of a guess.
 import { resolve } from 'node:path';
 import { UserError } from '../../base/user-error.js';
 import { workingDirectory } from '../../workspace/exercises/typed-path.ts';
@@ -27,11 +28,11 @@ export interface EnrolledRow extends Work, Enrolment {
   readonly taught?: readonly string[] | undefined;
   readonly trouble?: UserError;
   readonly student?: Student;
-  /** What the class list has joined into this row. */
+  /** The hand-ins that were merged into this row, because they belong to the same student. */
   readonly handIns?: readonly Work[];
 }
 
-/** The trouble of somebody who was in the room, or is on the class list. */
+/** The `trouble` of somebody who was in the room or is on the class list, but has no hand-in. */
 export const NOT_HANDED_IN = 'not handed in';
 
 /** One row for each student, in the order of the list. Then the hand-ins that fit nobody, or several people. */

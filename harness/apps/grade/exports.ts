@@ -1,3 +1,5 @@
+// Recognises which exercise a handed-in file belongs to when its name doesn't say, by comparing the names that the file
+// exports with those that each exercise's stub exports.
 import { oncePerCommand } from '../../base/invocation.js';
 import { savedText } from '../../attempt/saved-text.ts';
 import { type Exercise, exercises } from '../../workspace/exercises/catalog.ts';
@@ -38,14 +40,17 @@ function stubExports(): readonly { exercise: Exercise; names: ReadonlySet<string
   );
 }
 
-/** Without a parser, because code with a missing brace is an attempt too. */
+/** The names that some code exports. This uses no parser, because code with a missing brace is an attempt too. */
 function exportsOf(code: string): ReadonlySet<string> {
   const declared = code.match(DECLARATION) ?? [];
   const listed = code.match(/^export (?:type )?\{[^{}]*/gm)?.flatMap((it) => it.split(',')) ?? [];
   return new Set([...declared, ...listed].flatMap((it) => it.match(/\w+/g)?.at(-1) ?? []));
 }
 
-/** As a Jaccard index. People export helpers of their own, and many exercises have a `Server`. */
+/**
+ * The Jaccard index that two sets of exports have to exceed. It allows for helpers that people export, but one shared
+ * name isn't enough, because many exercises have a `Server`.
+ */
 const MIN_SIMILARITY = 0.5;
 const DECLARATION =
   /^[ \t]*export (?:async |abstract )?(?:class|function\*?|const|let|type|interface) +\w+/gm;

@@ -4,7 +4,8 @@ import { type Exercise, exercises } from '../../workspace/exercises/catalog.ts';
 import { ARCHIVE } from './archive.ts';
 import { uploadNamed } from './platforms.ts';
 
-// What the names that people give to their files say.
+// Reads the names that students give to their files, such as `01_Lamport-Clock_Ada (2).ts`: which exercise a name
+// mentions, and which words are left over that may name a person. Grading sorts hand-ins by both.
 
 /** The exercises that a name mentions, however it's spelled: `LamportClock`, `lamport_clock`. */
 export function exercisesNamed(name: string, all = knownExercises()): readonly Exercise[] {

@@ -1,3 +1,6 @@
+// The core of grading: judges each person's attempts against the public and the private guarantees, and turns the
+// outcomes into a `Grade`. It also has the types of a grade, and the functions with which tables and reports read one.
+// Throughout, `points` is what was earned, and `of` is the maximum.
 import { existsSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
@@ -48,12 +51,12 @@ export interface ExerciseGrade {
   readonly unsafe?: string | undefined;
   /** If the instructor has changed the mark: how, and what the tests gave. */
   readonly changed?: { readonly how: 'capped' | 'corrected'; readonly from: number };
-  /** The instructor's, for this person. */
+  /** The instructor's comment for this person. */
   readonly comment?: string | undefined;
   /** The id of the guarantee to look at first: the one that shows unsafe code, or else the first that fails. */
   readonly focus?: string | undefined;
   readonly guarantees: readonly GuaranteeGrade[];
-  /** It's the same for the same code, whatever its names, its comments and its layout. */
+  /** A hash of the code that ignores its names, its comments and its layout, for the copy check. */
   readonly digest?: string | undefined;
   /** For each step, whether it has the solution's code. */
   readonly likeSolution?: readonly boolean[];
@@ -71,8 +74,9 @@ export interface GuaranteeGrade {
 }
 
 /**
- * Grades these exercises of each checkout, on all cores. Undefined stands for this one. A text that several people have,
- * such as a stub, is judged once.
+ * Grades the exercises `all` in each folder of attempts, on all cores. An undefined folder stands for this checkout,
+ * and an error for a person with nothing to grade. A text that several people have, such as a stub, is judged once.
+ * `begins` is called with a folder's index when its grading starts.
  */
 export async function gradeCheckouts(
   folders: readonly (string | UserError | undefined)[],
@@ -120,7 +124,10 @@ export async function gradeCheckouts(
   );
 }
 
-/** Leaves machine code beside the compiled harness, once. A process in a sandbox can use that cache, but not write it. */
+/**
+ * Runs an exercise once, to fill the cache of machine code beside the compiled harness. A process in a sandbox can use
+ * that cache, but not write it.
+ */
 async function warmUp(exercise: Exercise): Promise<void> {
   await cachedWithTests(exercise, `warm-${process.versions.v8}`, async () => {
     await run([exercise], { from: hasSolutions() ? SOLUTIONS : undefined, isOneOfMany: true });
@@ -180,8 +187,8 @@ export function sumOf<Part extends Pick<ExerciseGrade, 'points' | 'of' | 'weight
 }
 
 /**
- * For reporters that add up a score for each guarantee. What a cap takes away comes off the last ones that it applies
- * to. Where a score doesn't follow from the verdict, the story ends with the reason.
+ * A score for each guarantee, for report formats that add those up to the mark. What a cap takes away comes off the
+ * last guarantees that it applies to. Where a score doesn't follow from the verdict, the story ends with the reason.
  */
 export function scoresOf(
   grade: ExerciseGrade,
@@ -241,6 +248,7 @@ export function hasMark(grade: ExerciseGrade): boolean {
   return isThere(grade) || grade.changed !== undefined;
 }
 
+/** Whether the exercise was handed in. */
 export function isThere({ guarantees }: ExerciseGrade): boolean {
   return guarantees.some(({ story }) => story !== NOT_THERE);
 }

@@ -1,3 +1,4 @@
+// Formats a class's grades as the table that `npm run grade` prints, and as the spreadsheet of --csv.
 import { spreadsheet } from '../../engine/text/csv.ts';
 import { displayWidth } from '../../workspace/terminal/display-width.ts';
 import { paragraph } from '../../workspace/terminal/paragraph.ts';
@@ -117,7 +118,7 @@ function blocksOf(grades: readonly Graded[]): readonly string[] {
   return blocks.map((columns) => rowsOf(grades, columns, columns === blocks.at(-1)));
 }
 
-/** The marks stand below each other, and the words after them. */
+/** Pads a column's cells to one width, with the marks right-aligned, and any words after them. */
 function aligned(cells: readonly string[]): readonly string[] {
   const padded = cells.map((cell) => cell.replace(/\S+/, (mark) => ` ${mark.padStart(3)}`));
   const widest = Math.max(...padded.map(({ length }) => length));
@@ -157,7 +158,7 @@ function sameCode({ numbers, isSolution, people }: CopiedCode): string {
   return `${numbers.join(' ')}: ${names.join(' = ')}`;
 }
 
-/** Nothing if there are no lines. */
+/** A title with a list of lines below it. Empty if there are no lines. */
 function titled(title: string, lines: readonly string[]): string {
   return lines.length === 0 ? '' : [paragraph(title), ...lines.map(hanging)].join('\n');
 }
@@ -174,7 +175,7 @@ function nameOf({ name }: Graded): string {
   return visible(name).replaceAll(/\s/g, ' ');
 }
 
-/** `100`, `0!`, `55 unsafe`, `80 (0!)`, `75! hangs in total-order` */
+/** An exercise's cell in the table: `100`, `0!`, `55 unsafe`, `80 (0!)` or `75! hangs in total-order`. See `LEGEND`. */
 export function markCell(grade: ExerciseGrade): string {
   const { points, changed, unsafe } = grade;
   if (!hasMark(grade)) return '–';

@@ -1,3 +1,7 @@
+// Makes the CSV file of --gradebook, which the instructor imports into Canvas or Moodle. The class list has to be that
+// platform's export, because it supplies the students' ids, the maximum points, and the marks that were already
+// entered. Those marks are kept unless --overwrite says otherwise. A `Layout` has what differs between the two
+// platforms.
 import { UserError } from '../../base/user-error.js';
 import { spreadsheet } from '../../engine/text/csv.ts';
 import { numberOf } from '../../workspace/exercises/catalog.ts';
@@ -36,7 +40,8 @@ type Layout = (first: Graded | undefined) => {
 };
 
 /**
- * The file only has rows for the marks that change. A copied cell would undo what was entered since the export.
+ * Checks the class list and the options, and returns the function that makes the file from the grades. The file only
+ * has rows for the marks that change, because a copied cell would undo what was entered since the export.
  *
  * @throws UserError if the list lacks something that the platform's importer needs, or somebody to overwrite
  */
@@ -99,7 +104,10 @@ export function gradebookFor(
   };
 }
 
-/** Whether a regrade leaves somebody alone. It names its students, but may reuse the corrections of others, whose hand-ins it lacks. */
+/**
+ * Whether a regrade leaves this student alone. A regrade names its students with --overwrite, but it may reuse a file
+ * with corrections for others, whose hand-ins it lacks.
+ */
 export function isBystander(
   { id, trouble }: Graded,
   roster: Roster,

@@ -1,4 +1,5 @@
-// Whom a run grades: the people in what was typed, or those of saved results.
+// The first stage of `npm run grade`: finds whom to grade. Those are the people in the folders and archives on the
+// command line, or the people in the results that earlier runs have saved with --json.
 import { UserError } from '../../base/user-error.js';
 import { pasted } from '../../workspace/exercises/typed-path.ts';
 import { isForeign } from '../../workspace/runner/sandbox.ts';
@@ -12,6 +13,7 @@ export interface HandIns {
   /** Those to judge. None for this checkout, or for saved results. */
   readonly checkouts: readonly Checkout[];
   readonly found: FoundCheckouts;
+  /** The saved results, if those were given in place of hand-ins. */
   readonly earlier: Results | undefined;
   /** Whether the folder is one student's upload to Gradescope. */
   readonly isOneUpload: boolean;

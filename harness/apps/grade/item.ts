@@ -1,3 +1,5 @@
+// One interface for files and folders, so that the search for hand-ins treats the disk and the inside of an archive
+// alike. This file implements it for the disk, and archive.ts for archives.
 import { closeSync, lstatSync, openSync, readdirSync, readSync, statSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { UNREADABLE } from './left-out.ts';
@@ -13,7 +15,7 @@ export interface Item {
   readonly size: number;
   /** Only for a folder. */
   readonly list?: (() => readonly Item[]) | undefined;
-  /** With a length, its first bytes are enough. */
+  /** Reads the file's content. With a `length`, only so many bytes from its start are needed. */
   read(length?: number): Buffer;
 }
 
@@ -37,12 +39,13 @@ export function itemAt(path: string): Item {
   };
 }
 
-/** What may be work in a folder, by name. */
+/** A folder's items, sorted by name, without hidden files and the folders that can't hold a student's work. */
 export function itemsIn(folder: Item | undefined): readonly Item[] {
   const items = folder?.list?.().filter(({ name }) => !NO_WORK.test(name)) ?? [];
   return items.toSorted((a, b) => (a.name < b.name ? -1 : Number(a.name > b.name)));
 }
 
+/** Throws an error whose message completes the sentence "… isn't graded: …" for the instructor. */
 export function refuse(why: string): never {
   throw new Error(why);
 }

@@ -1,7 +1,9 @@
+// No student's work may be dropped silently. So while hand-ins are searched and sorted, `LeftOut` collects each file
+// that isn't graded, with the reason, and the questions that the instructor has to answer about it.
 import { join } from 'node:path';
 import type { Exercise } from '../../workspace/exercises/catalog.ts';
 
-/** What was typed, and the names that lead from there to a file or a folder, also through archives. */
+/** A path that can lead into archives: the path on the command line, followed by the names from there to an item. */
 export type Way = readonly [typed: string, ...names: string[]];
 
 export function pathOf(way: Way): string {
@@ -21,7 +23,10 @@ export interface GradingQuestion {
   readonly exercise?: string | undefined;
   /** Whether the mark may well be right, so that only a run that writes marks or questions to a file fails for it. */
   readonly isPrecaution?: true;
-  /** For two versions: it's only open if the mark of the one that doesn't count is like this. */
+  /**
+   * For a question about two versions of an attempt: it stays open only if the version that doesn't count would get a
+   * higher mark, or a different one.
+   */
   readonly onlyIf?: 'higher' | 'different' | undefined;
   /** Whether it asks whose a hand-in is. */
   readonly isOfOwner?: true;
@@ -53,15 +58,15 @@ export class LeftOut {
   readonly sentences: string[] = [];
   readonly questions: FileQuestion[] = [];
   readonly unused: UnusedFile[] = [];
-  /** The gravest sentence about each item, and about everything around it. */
+  /** By path, the gravest sentence about each item. A sentence also counts for the folders that contain the item. */
   readonly #reasons = new Map<string, { sentence: string; isFailure: boolean }>();
 
-  /** For what raises no question by itself, such as an earlier submission. */
+  /** Records an item that isn't graded and raises no question by itself, such as an earlier submission. */
   note(way: Way, why: string): void {
     this.#add(`${pathOf(way)} isn't graded: ${why}.`, way, false);
   }
 
-  /** For what can't be read. */
+  /** Records an item that can't be read, which also raises a question. */
   fail(way: Way, why: string, item?: OtherFile['item'], subject = pathOf(way)): void {
     const sentence = `${subject} isn't graded: ${why}.`;
     this.#add(sentence, way, true);
@@ -73,7 +78,7 @@ export class LeftOut {
     this.questions.push({ text, ways });
   }
 
-  /** For another version of an attempt. Whether that's a question depends on their marks. */
+  /** Records a second version of an attempt. Whether that stays a question depends on the marks of the two. */
   compare(
     counted: Way,
     file: OtherFile,

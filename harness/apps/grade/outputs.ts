@@ -1,3 +1,5 @@
+// Looks at the output files of `npm run grade` before any code is judged, so that none overwrites a hand-in or another
+// input, and so that a path that can't be written is reported early.
 import { existsSync, readdirSync } from 'node:fs';
 import { join, resolve, sep } from 'node:path';
 import { realPath } from '../../base/platform/real-path.js';

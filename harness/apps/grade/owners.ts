@@ -1,4 +1,5 @@
-// Whose a hand-in is, if the class list doesn't settle that.
+// Makes the question "Whose hand-in is this?" for the instructor, when the class list doesn't settle that, and suggests
+// students whose names share trigrams (runs of three letters) with the hand-in's.
 import { foreignAttempt } from '../../workspace/runner/load-result.ts';
 import { type ChosenCandidates, questionKey } from './answers.ts';
 import { pathOf } from './left-out.ts';
@@ -16,7 +17,10 @@ export interface OwnerQuestion {
   readonly isOpen: boolean;
 }
 
-/** Its key doesn't depend on the candidates, because each late hand-in changes those. */
+/**
+ * The question whose a hand-in is, with its answer if the instructor has given one. The key doesn't depend on the
+ * candidates, because each late hand-in changes those.
+ */
 export function ownerQuestion(
   { way, attempts, name = '' }: Work,
   text: string,
@@ -57,6 +61,6 @@ function trigramsOf(text: string): ReadonlySet<string> {
   return new Set(words?.flatMap(inWord));
 }
 
-/** A word of four letters in common. */
+/** In shared trigrams. Two are what a common word of four letters gives. */
 const MIN_LIKENESS = 2;
 const MAX_OWNERS = 12;

@@ -6,7 +6,8 @@ import { workingDirectory } from '../../workspace/exercises/typed-path.ts';
 import { UserError } from '../../base/user-error.js';
 import type { Graded } from './grade-checkout.ts';
 
-// Sharding: several machines each grade a part of a class, and one puts their results together.
+// Sharding: several machines each grade a part of a class (--part 3/20) and save their results with --json. One run
+// then reads those files, and joins them.
 
 export interface ClassPart {
   readonly nth: number;

@@ -1,6 +1,7 @@
 import type { Way } from './left-out.ts';
 
-// The names that course platforms give to what people upload, in a download of the whole class.
+// Parses the names that Canvas, Moodle and Blackboard give to students' uploads in a download of the whole class. Such
+// a name says whose a file is, and sometimes when it was submitted. `PATTERNS` has an example of each format.
 
 export interface Upload {
   readonly platform: 'Canvas' | 'Moodle' | 'Blackboard';
@@ -11,7 +12,7 @@ export interface Upload {
   readonly file: string;
   /** When it was submitted, as digits. Only Blackboard says so. */
   readonly time: number;
-  /** Canvas counts all uploads. */
+  /** Canvas's id of the file, which grows with each upload. 0 on other platforms. */
   readonly serial: number;
   /** Whether it has a word that only the platform would write. */
   readonly isCertain: boolean;
@@ -33,12 +34,15 @@ export function uploadNamed(fileName: string): Upload | undefined {
   return undefined;
 }
 
-/** The outermost one counts: people choose the names inside their own upload, and could take somebody else's. */
+/**
+ * The upload that a path leads through. The outermost name counts, because people choose the names inside their own
+ * upload, and could take somebody else's.
+ */
 export function uploadOn([, ...names]: Way): Upload | undefined {
   return names.map(uploadNamed).find((each) => each !== undefined);
 }
 
-/** The same for all uploads of one person or group, even if their name has changed. Blackboard has only logins. */
+/** A key that all uploads of one person or group share, even if their name has changed. Blackboard has only logins. */
 export function accountOf({ platform, name, id }: Upload): string {
   return `${platform}/${platform === 'Blackboard' ? name : id || name}`;
 }

@@ -5,7 +5,8 @@ import { privateError, privateGuarantees } from '../../workspace/exercises/priva
 import { privatePartOf } from '../../workspace/exercises/private-tests.ts';
 import { type ExerciseResult, run } from '../../workspace/runner/run.ts';
 
-// Private guarantees are judged apart from the public ones, so the points that a student saw stay as they were.
+// Judges private guarantees, which are further checks that only the instructor has. They're judged apart from the
+// public ones, so the points that a student saw stay as they were.
 
 /**
  * The points of each exercise's private guarantees, by its id.

@@ -1,5 +1,5 @@
-// Judges the candidates of open questions. That closes a question whose answer can't change the mark, and gives each
-// of the others its row in the questions file.
+// When it's unclear which of a student's files counts, this grades each candidate. If the answer can't change the mark,
+// the question is closed without asking. Each other question gets a row in the instructor's questions file.
 import type { Exercise } from '../../workspace/exercises/catalog.ts';
 import { letterAt } from './answers.ts';
 import type { Checkout } from './checkouts.ts';
@@ -16,7 +16,7 @@ export interface OpenChoice {
   readonly person: Graded;
   readonly choice: CandidateChoice;
   readonly questions: readonly GradingQuestion[];
-  /** Of each candidate, from A on. */
+  /** The grade of each candidate, from A on. */
   readonly grades: readonly ExerciseGrade[];
 }
 

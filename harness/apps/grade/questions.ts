@@ -1,4 +1,6 @@
-// Which questions are still open after grading. A student with an open question gets no row in the upload.
+// Grading raises questions for the instructor, such as which of two files counts. This file decides which are still
+// open after corrections and answers, and lists them. A student with an open question gets no row in the "upload",
+// which is the file of marks for a course platform.
 
 import { sentenceIn } from '../../engine/story/report.ts';
 import { plural } from '../../engine/text/plural.ts';
@@ -31,7 +33,8 @@ export function isSettled({ settled = [] }: Graded, { id, changed }: ExerciseGra
 }
 
 /**
- * The further questions of an upload. The 0 of an attempt that never ran says nothing about the work in it.
+ * A question for each attempt that couldn't run, asked before marks are uploaded, because its 0 says nothing about the
+ * work in it.
  *
  * @param pathOf names the file that was graded for an exercise, if that's known
  */

@@ -1,3 +1,5 @@
+// Recognises the column titles of a class list (see roster.ts), as platforms and instructors write them in several
+// languages. Titles are compared in lower case, without accents, spaces and punctuation.
 /** What a column of a class list says about a student. */
 export type ColumnRole = keyof typeof TITLES;
 

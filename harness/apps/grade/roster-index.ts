@@ -1,3 +1,6 @@
+// Finds the student or the group in a class list that a hand-in belongs to, by a platform's id, or by a name, login or
+// student number in its path. Names are indexed without capitals, accents and spaces, and in each rotation of their
+// words, so that `lee_ada.zip` finds Ada Lee.
 import { basename } from 'node:path';
 import { ARCHIVE } from './archive.ts';
 import type { Submitter } from './gradescope-export.ts';
@@ -38,7 +41,9 @@ export class RosterIndex {
     }
   }
 
-  /** Everybody whom it fits. The platform's id decides, and without one, the outermost name that fits anybody. */
+  /**
+   * Everybody whom a hand-in fits. The platform's id decides, and without one, the outermost name that fits anybody.
+   */
   ownersOf({ way, name, upload, submitter }: Work): readonly Owner[] {
     if (submitter) return this.#studentsLike(submitter).map((it) => ({ students: [it] }));
     // A group's upload has the id of one member, or of the group.

@@ -1,3 +1,5 @@
+// Reads the class list of `npm run grade -- --roster`: a CSV export of Canvas, Moodle or GitHub Classroom, a table that
+// the instructor has made, or just a name on each line. The column titles tell which of those it is.
 import { UserError } from '../../base/user-error.js';
 import { visible } from '../../workspace/terminal/visible.ts';
 import { indexOfTitle, type ColumnRole, roleOf } from './roster-columns.ts';
@@ -20,7 +22,7 @@ export interface Roster {
 
 export interface Student extends SheetRow {
   readonly name: string;
-  /** Empty if the list doesn't say, like `group`. */
+  /** `id` and `group` are empty if the list doesn't have them. */
   readonly id: string;
   readonly group: string;
   /** What else they may be called in a file's name: logins and student numbers. */
@@ -136,7 +138,7 @@ function platformOf(titles: readonly string[]): Roster['platform'] {
   return isCanvas && has('ID') && has('Section') ? 'Canvas' : undefined;
 }
 
-/** `Ada Lee`, `Lee, Ada` or `Ada Lee, 20231001` */
+/** Reads a line of a list without columns: `Ada Lee`, `Lee, Ada` or `Ada Lee, 20231001`. */
 function plainStudent(row: SheetRow): Student {
   const cells = row.cells.filter(Boolean).map(idIn);
   const id = (cells.length > 1 && cells.findLast((cell) => /[\d@]/.test(cell))) || '';

@@ -1,3 +1,7 @@
+// Finds the attempts in whatever an instructor has collected: checkouts, loose files and nested archives, or a course
+// platform's download. It walks the tree recursively, and returns a `Work` for each set of files that seems to be one
+// person's. Anything else that may have been meant as an attempt is recorded in `LeftOut`, so that the instructor hears
+// of it. A "way" is a path that may lead through archives. checkouts.ts starts the search.
 import { dirname, join, sep } from 'node:path';
 import { realPath } from '../../base/platform/real-path.js';
 import { type Exercise, exercises } from '../../workspace/exercises/catalog.ts';
@@ -42,7 +46,12 @@ export class Search {
     this.#isOneUpload = isOneUpload;
   }
 
-  /** It `isAll` if nothing was typed or found beside it. What goes wrong in an item costs only that item. */
+  /**
+   * Finds the works in a file, a folder or an archive. What goes wrong in an item costs only that item.
+   *
+   * @param isAll Whether nothing was typed or found beside this item, so that it may hold the whole class
+   * @param archives How many archives lie around this item
+   */
   look(item: Item, way: Way, isAll: boolean, archives = 0): readonly Work[] {
     try {
       if (way.length > MAX_LEVELS) refuse("it's nested too deeply, so move it up");
@@ -89,7 +98,8 @@ export class Search {
       // A scratch file in a checkout is no second person.
       const isScratch =
         own && !uploadOn(inner) && isTypeScript(item.name) && !exercisesNamed(item.name)[0];
-      const works = isScratch || isStray(item, way) ? [] : this.look(item, inner, isOnly, archives);
+      const works =
+        isScratch || isUnsafeLink(item, way) ? [] : this.look(item, inner, isOnly, archives);
       if (works.length === 0) rest.push(item);
       return works;
     });
@@ -132,7 +142,7 @@ export class Search {
     return [...new Set([...listed.keys(), ...items.keys()])].flatMap((name): Work[] => {
       const inner: Way = [...way, name];
       const item = items.get(name);
-      const works = item && !isStray(item, way) ? this.look(item, inner, false, archives) : [];
+      const works = item && !isUnsafeLink(item, way) ? this.look(item, inner, false, archives) : [];
       const work = together(inner, works);
       const submitters = listed.get(name) ?? [];
       const group = submitters.length > 1 ? name : undefined;
@@ -159,7 +169,10 @@ export class Search {
     if (exercise) this.#leftOut.unused.push({ way, item, exercise: exercise.id, isTestFile: true });
   }
 
-  /** Names what has no attempt in it, if it may have been meant as one. */
+  /**
+   * Tells the instructor of an item without an attempt in it, if it may have been meant as one. `near` is what lies
+   * beside it.
+   */
   #nameOther(item: Item, way: Way, near: 'checkout' | 'class' | 'work' | 'nothing'): void {
     if (isReceipt(item)) return;
     if (!exerciseByExports(item) && this.#exercises.some((it) => isHandedOut(item, it))) return;
@@ -219,7 +232,7 @@ export class Search {
     );
   }
 
-  /** None if it can't be read. */
+  /** The attempt in a file, which is copied to the disk if it's in an archive. Empty if the file can't be read. */
   #attempt(item: Item, attempt: Omit<HandedInAttempt, 'path'>): readonly HandedInAttempt[] {
     try {
       if (item.size > MAX_BYTES) refuse(TOO_LONG);
@@ -251,7 +264,10 @@ export class Search {
   }
 }
 
-/** Instructors, too, call a folder after an exercise. */
+/**
+ * Whether a folder holds people's hand-ins. One that's named like an exercise may, because instructors use such names
+ * too.
+ */
 export function hasHandIns(folder: Item): boolean {
   const items = tried(() => itemsIn(folder))?.filter((item) => !isOurs(item)) ?? [];
   const named = items.filter(({ name }) => isTypeScript(name) && exercisesNamed(name).length > 0);
@@ -269,8 +285,11 @@ function whyNotTypeScript(name: string): string {
   return ending ? `a ${ending} file isn't an attempt` : "its name doesn't end in .ts";
 }
 
-/** Only the instructor's own links are followed, and not in circles. Others could lead anywhere. */
-function isStray({ isLink, path = '' }: Item, around: Way): boolean {
+/**
+ * Whether an item is a link that mustn't be followed. Only the instructor's own links, directly in the typed folder,
+ * are followed, and not in circles. Others could lead anywhere.
+ */
+function isUnsafeLink({ isLink, path = '' }: Item, around: Way): boolean {
   if (!isLink) return false;
   const real = (at: string) => join(realPath(at), sep);
   return around.length > 1 || (tried(() => real(dirname(path)).startsWith(real(path))) ?? true);

@@ -1,3 +1,5 @@
+// Reads the CSV files that instructors supply: class lists, corrections and answered questions. They come from various
+// spreadsheets or are typed by hand, so the delimiter is guessed, and stray quotes are tolerated where that's safe.
 import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { parse } from 'csv-parse/sync';
@@ -37,7 +39,10 @@ export function rowsIn(file: string, next = MEND): readonly SheetRow[] {
   }
 }
 
-/** The sign that most lines have. Names and comments have commas too, so a tie goes to the first that comes twice in a row. */
+/**
+ * Guesses the delimiter: the tab, semicolon or comma that most lines have. Names and comments have commas too, so a tie
+ * goes to the sign that more lines have twice, with no other delimiter between.
+ */
 function delimiterOf(text: string): string {
   const lines = text.replaceAll(/(?<=^ *|[,;\t] *)(?:"[^"]*")+/gm, '').split('\n');
   const repeated = lines.map((line) => /([,;\t])[^,;\t]*\1/.exec(line)?.[1]);

@@ -11,7 +11,9 @@ import { type LeftOut, pathOf, type Way } from './left-out.ts';
 import { accountOf, type Upload, uploadNamed, uploadOn } from './platforms.ts';
 import { folded } from '../../workspace/exercises/typed-path.ts';
 
-// Which files are one person's, and which of them count.
+// Decides which handed-in files are one person's, by their names (`joinedByName`) or by a course platform's account
+// (`joinedByPlatform`), and which file counts if somebody has several for an exercise (`counted`). Doubts are recorded
+// in `LeftOut` as questions for the instructor. A "way" is a path that may lead through archives.
 
 /** Files that belong to one person. */
 export interface Work {
@@ -36,7 +38,10 @@ export interface HandedInAttempt {
   readonly isLoose: boolean;
 }
 
-/** Joins what's in one folder by the names that it has there. `own` is the checkout that the folder is itself. */
+/**
+ * Merges the works `inside` the folder at `way` whose names there point to the same person, such as `ada-paxos.ts` and
+ * `ada-lamport-clock.ts`. `own` is the folder's own work, if the folder is a checkout.
+ */
 export function joinedByName(
   way: Way,
   own: Work | undefined,
@@ -135,7 +140,10 @@ export function merged(works: readonly Work[]): Work {
   return real.length > 1 ? together(first.way, real) : first;
 }
 
-/** The id decides, unless it tells nobody apart: a whole class may name its files like `algo_1_20231001_ada.zip`. */
+/**
+ * Whether works with the same platform account are really one person's. The id decides, unless it tells nobody apart: a
+ * whole class may name its files like `algo_1_20231001_ada.zip`, which only looks like Canvas's naming.
+ */
 function isOnePerson(works: readonly Work[], { name, id, time }: Upload, all: readonly Upload[]) {
   if (works.some(({ way }) => uploadOn(way)?.isCertain)) return true;
   if (all.some((it) => it.name !== name && (it.id !== id || time > 0))) return true;
@@ -176,7 +184,10 @@ export function counted({ attempts }: Work, leftOut: LeftOut): readonly HandedIn
   });
 }
 
-/** Above 0 if `a` is known to be the later one. A checkout has stubs that nobody meant to hand in. */
+/**
+ * Above 0 if `a` is known to be the later attempt. An untouched stub counts as earlier, because a checkout has stubs
+ * that nobody meant to hand in.
+ */
 function later(a: HandedInAttempt, b: HandedInAttempt): number {
   const [one, other] = [uploadOn(a.way), uploadOn(b.way)];
   const byStub = Number(isUntouched(b)) - Number(isUntouched(a));
@@ -187,7 +198,7 @@ function later(a: HandedInAttempt, b: HandedInAttempt): number {
   return one.time - other.time || (isOneSubmission ? 0 : one.serial - other.serial);
 }
 
-/** The right name in the right folder is best. */
+/** Ranks a file as an attempt: 2 for the right name in the right folder, 1 for only the right name, and otherwise 0. */
 function aptness({ exercise, way, isLoose }: HandedInAttempt): number {
   const name = way.at(-1) as string;
   return (uploadNamed(name)?.file ?? name) === exercise.file ? (isLoose ? 1 : 2) : 0;
@@ -209,7 +220,10 @@ function written({ attempts }: Work): readonly HandedInAttempt[] {
   return attempts.filter((each) => !isUntouched(each));
 }
 
-/** A stub that somebody has sent by itself was meant to be handed in. */
+/**
+ * Whether an attempt is a stub that merely came along in its folder. One that was sent by itself was meant to be handed
+ * in.
+ */
 function isUntouched(attempt: HandedInAttempt): boolean {
   return !attempt.isLoose && hasOnlyStubCode(attempt);
 }

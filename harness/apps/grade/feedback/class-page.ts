@@ -1,3 +1,4 @@
+// The HTML page about the whole class that `npm run grade -- --feedback` writes for the instructor.
 import { sentenceIn } from '../../../engine/story/report.ts';
 import { type Html, html } from '../../../web/html.ts';
 import { type Exercise, numberOf, headingOf } from '../../../workspace/exercises/catalog.ts';
@@ -52,7 +53,7 @@ export function classPage(
   return page(
     'The class',
     html`<p>This page has everybody's marks. Each person gets only their own page.</p>
-      ${toLookAt(people, nearMisses, leftOut)} ${nearly(nearMisses, exercises)}
+      ${toLookAt(people, nearMisses, leftOut)} ${nearMissSection(nearMisses, exercises)}
       <h2>Marks</h2>
       ${table([head, ...rows])}
       <p>
@@ -64,7 +65,9 @@ export function classPage(
   );
 }
 
-/** The tests can't say what code is worth that doesn't run. */
+/**
+ * The section about work that needs a person's judgement, because it couldn't run, was left out, or may be a near miss.
+ */
 function toLookAt(
   people: readonly Listed[],
   misses: readonly NearMiss[],
@@ -103,8 +106,8 @@ function toLookAt(
     </ul>`;
 }
 
-/** The largest gain comes first. */
-function nearly(all: readonly NearMiss[], exercises: readonly Exercise[]): Html | string {
+/** The section about near misses. Those that gain most points from the solution's steps come first. */
+function nearMissSection(all: readonly NearMiss[], exercises: readonly Exercise[]): Html | string {
   const misses = all.flatMap(({ mend, ...miss }) => (mend ? [{ ...miss, ...mend }] : []));
   if (misses.length === 0) return '';
   const gain = ({ points, grade }: NearMiss & Mend) => points - grade.points;

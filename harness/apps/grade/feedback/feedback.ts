@@ -1,3 +1,6 @@
+// Writes the folder of `npm run grade -- --feedback`. A grade has only verdicts and text, so this file gathers the rest
+// of what the pages show: each person's code, the step to look at first, a trace of the counterexample, and near
+// misses, which are attempts that would pass with one of the solution's steps, or a few related ones.
 import { existsSync, readFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
@@ -84,7 +87,10 @@ function wouldLoseWork({ exercises }: Listed, file: string): boolean {
   );
 }
 
-/** Only for the class page. A project's steps are whole designs, and a corrected mark has had its look. */
+/**
+ * A person's near misses, for the class page. Our steps aren't tried in a project, where they're whole designs. A
+ * corrected mark is skipped, because the instructor has looked at it already.
+ */
 async function nearMissesOf(
   person: Listed,
   all: readonly Reviewed[],
@@ -110,7 +116,10 @@ async function nearMissesOf(
   return misses;
 }
 
-/** Recording every run for a picture would slow grading down. So the one guarantee to draw is judged again. */
+/**
+ * Gathers what a person's page shows about one exercise. Recording every run for a picture would slow grading down, so
+ * the one guarantee to draw is judged again here.
+ */
 async function review(grade: ExerciseReport, from: string | undefined): Promise<Reviewed> {
   const exercise = findExercise(grade.id);
   const read = foreignAttempt(attemptIn(from, exercise));
@@ -137,7 +146,7 @@ async function review(grade: ExerciseReport, from: string | undefined): Promise<
   return { exercise, grade, code, step, trace: outcome?.picture?.trace, recording };
 }
 
-/** The brief only knows the steps of these guarantees. */
+/** The public guarantees. Only for those does the brief say which steps they need. */
 function publicOf({ guarantees }: ExerciseGrade): ExerciseGrade['guarantees'] {
   return guarantees.filter(({ isPrivate }) => !isPrivate);
 }
@@ -154,7 +163,7 @@ function freeName(name: string, taken: Set<string>): string {
   }
 }
 
-/** What somebody needs to get the same verdicts. */
+/** A sentence with the commit and the seed, which somebody needs to reproduce the verdicts. */
 function versionOfKata(): string {
   const seed = `with the seed ${DEFAULT_SEED}, which npm test uses, too.`;
   try {

@@ -1,3 +1,4 @@
+// The HTML that the feedback pages of the class and of each person are built from: the frame, tables, and pictures.
 import { readFileSync } from 'node:fs';
 import { Causes } from '../../../engine/story/causes.ts';
 import type { TraceData } from '../../../engine/story/trace-data.ts';

@@ -1,3 +1,5 @@
+// The HTML page that each student gets from `npm run grade -- --feedback`. For each exercise, it has the mark, the step
+// to look at first, a counterexample, the verdict on each guarantee, and the student's code.
 import type { Achievement } from '../../../engine/guarantee/achievement.ts';
 import { markText, GRADING_POLICY } from '../../../engine/guarantee/marking/mark.ts';
 import { passes } from '../../../engine/guarantee/marking/marking.ts';
@@ -24,11 +26,11 @@ export interface Reviewed {
   readonly grade: ExerciseReport;
   /** Undefined if their file isn't at hand, or can't be read. */
   readonly code?: string | undefined;
-  /** The one that `diff` says to look at first. */
+  /** The step that `npm run diff` says to look at first. */
   readonly step?: ReviewedStep | undefined;
   /** The run that breaks the guarantee in the grade's `focus`. */
   readonly trace?: TraceData | undefined;
-  /** Their code, as it ran there. */
+  /** The recorded calls of their code in that run. */
   readonly recording?: Recording | undefined;
   /** The scorecard, if this is a project that passes. */
   readonly achieved?: Achievement | undefined;
@@ -88,7 +90,7 @@ function aboutPrivate({ guarantees }: ExerciseReport): readonly string[] {
     : [];
 }
 
-/** Only their own lines: the page must not give the solution away. */
+/** The step to look at first. It shows only the student's lines, because the page must not give the solution away. */
 function suspect({ exercise, step }: Reviewed): Html | string {
   if (step === undefined) return '';
   const names = exercise.steps[step.number - 1]?.join(', ');
@@ -105,7 +107,7 @@ function scorecard({ achieved }: Reviewed): Html | string {
     ${new Html(scorecardHtml(achieved.scorecard))}`;
 }
 
-/** The points of each, and all counterexamples as text. */
+/** A folded table of the guarantees, with their points, and all counterexamples as text. */
 function guarantees({ exercise, grade }: Reviewed): Html {
   const promises = new Map(guaranteeTable(exercise).map(({ id, promise }) => [id, promise]));
   const rows = grade.guarantees.map(
@@ -184,7 +186,9 @@ function failure({ exercise, grade, trace, recording }: Reviewed): Html | string
     </p>`;
 }
 
-/** The line that names the file would have its path on the instructor's machine. */
+/**
+ * A counterexample as text. Folders are removed from stack lines, because they're paths on the instructor's machine.
+ */
 function storyOf(story: string): Html {
   return html`<pre tabindex="0">${story.replaceAll(/(?<=^ +at ).*[\\/]/gm, '')}</pre>`;
 }

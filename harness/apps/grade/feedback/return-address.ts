@@ -1,3 +1,5 @@
+// Canvas and Moodle can import a ZIP of feedback, and tell by each file's name which student gets it. This file derives
+// that name from the names that the platform gave to the student's uploads. return-zip.ts writes the ZIP.
 import type { Way } from '../left-out.ts';
 import { accountOf, uploadNamed } from '../platforms.ts';
 
@@ -12,10 +14,11 @@ export interface ReturnAddress {
 export const ZIP_NAMES = { Canvas: 'feedback-for-canvas.zip', Moodle: 'feedback-for-moodle.zip' };
 
 /**
- * Undefined if the importer would skip the page, or might give it to somebody else.
+ * The place of one person's page in the ZIP. Undefined if the importer would skip the page, or might give it to
+ * somebody else.
  *
- * @param ways To all files of one person
- * @param accounts The ones that are believed to come from a platform
+ * @param ways The paths to all files of that person
+ * @param accounts The accounts (see `accountOf`) that are believed to come from a platform
  */
 export function returnAddressOf(
   ways: readonly Way[],

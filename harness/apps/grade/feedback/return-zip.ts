@@ -1,3 +1,5 @@
+// Packs the students' feedback pages into a ZIP that the instructor uploads to Canvas or Moodle, which then hands each
+// page to its student. return-address.ts decides the names in the ZIP.
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import AdmZip from 'adm-zip';
