@@ -15,7 +15,8 @@ import { watchFile } from '../../workspace/system/watch-file.ts';
 import { NODE, row } from './bench.ts';
 import { ROOT } from '../../workspace/system/paths.js';
 
-// How long people wait. Unlike the other benchmarks, these read the clock on the wall.
+// Benchmarks of how long attendees wait: for a whole `npm test`, and for the first counterexample after saving a file.
+// Unlike the other benchmarks, these measure wall-clock time.
 
 type Print = (line: string) => void;
 
@@ -35,7 +36,7 @@ export function wholeTests(print: Print, exercises: readonly Exercise[]): void {
     // They take turns, because a shared machine changes its speed.
     const pairs = Array.from({ length: RUNS }, () => [once(), emptyVitest()] as const);
     const [ours, empty] = [pairs.map(([ms]) => ms), pairs.map(([, ms]) => ms)];
-    const ratio = (within(ours, 0.5) / within(empty, 0.5)).toFixed(1);
+    const ratio = (percentile(ours, 0.5) / percentile(empty, 0.5)).toFixed(1);
     print(line(id, [seconds(ours, 0.5), seconds(ours, 1), seconds(empty, 0.5), ratio]));
   }
 }
@@ -59,14 +60,14 @@ export async function firstReds(print: Print, exercises: readonly Exercise[]): P
   const tell = (name: string, times: readonly number[]) =>
     print(line(name, [times.length, ...[0.5, 0.99, 1].map((share) => seconds(times, share))]));
   for (const exercise of exercises) {
-    const times = await savesOf(exercise);
+    const times = await timeSavedMistakes(exercise);
     all.push(...times);
     tell(exercise.id, times);
   }
   if (exercises.length > 1) tell('all', all);
 }
 
-async function savesOf(exercise: Exercise): Promise<readonly number[]> {
+async function timeSavedMistakes(exercise: Exercise): Promise<readonly number[]> {
   const file = join(MISTAKE_FOLDER, exercise.id, exercise.file);
   const times: number[] = [];
   let first: string | undefined;
@@ -97,13 +98,13 @@ function saved(file: string, code: string): Promise<void> {
   });
 }
 
-/** The time that this share of them stays within. */
-function within(times: readonly number[], share: number): number {
+/** A percentile: the time that this share of `times` stays within. 0.5 gives the median, and 1 the maximum. */
+function percentile(times: readonly number[], share: number): number {
   return times.toSorted((a, b) => a - b)[Math.ceil(share * times.length) - 1] ?? 0;
 }
 
 function seconds(times: readonly number[], share: number): string {
-  return `${(within(times, share) / 1_000).toFixed(2)} s`;
+  return `${(percentile(times, share) / 1_000).toFixed(2)} s`;
 }
 
 function line(name: string, cells: readonly (string | number)[]): string {

@@ -1,3 +1,5 @@
+// Tells the tests in this folder which exercises and outages to check, and how. `npm run verify` passes that on in
+// environment variables (see ../verify/tests.ts). Without them, everything is checked.
 import { exercises, outages } from '../../workspace/exercises/catalog.ts';
 import { filesOf, read } from '../verify/files.ts';
 import { isOurs } from '../../workspace/exercises/curriculum.ts';
@@ -8,7 +10,10 @@ const only = process.env['KATA_ONLY']?.split('/');
 /** Whether the harness is checked, too, and not only some exercises. */
 export const isAll = only === undefined;
 
-/** Not in the quick tier. For single exercises neither, because a difference in a browser is the harness's fault. */
+/**
+ * Whether verdicts are compared with those in a browser. That's skipped in the quick tier, and for single exercises,
+ * because a difference in a browser is the harness's fault.
+ */
 export const comparesWithBrowser = isAll && process.env['KATA_NO_BROWSER'] === undefined;
 
 /** With `--fix`, a check records what it would otherwise compare. */
@@ -19,9 +24,9 @@ const ids = exercises().map(({ id }) => id);
 export const allOutages = outages();
 
 export const askedExercises = exercises().filter(({ id }) => isAsked(id));
-/** Those of them that came with the kata. Our tests of wording and length judge no others. */
+/** The asked exercises that came with the kata. Our tests of wording and length judge no others. */
 export const ourExercises = askedExercises.filter(isOurs);
-/** Those of ours that have a deck and notes. */
+/** Those of `ourExercises` that have a deck and notes. */
 export const taughtExercises = ourExercises.filter((each) => read(filesOf(each).deck) !== '');
 export const askedOutages = allOutages.filter(({ id }) => isAsked(id));
 

@@ -1,4 +1,6 @@
-// Reads the checkpoints of a brief: sentences such as "Now `repair` is green".
+// Reads the checkpoints of a brief: sentences such as "Now `repair` is green", which promise a verdict after a step.
+// Tests can then check each promise. A sentence that sounds like one but can't be parsed is an error, so that no
+// promise goes unchecked.
 
 /** What a brief says of some guarantees, once the steps up to `step` are written. */
 export interface Checkpoint {

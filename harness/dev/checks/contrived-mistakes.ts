@@ -1,3 +1,5 @@
+// vacuity.ts demands that each rule of an exercise fails for some code, because a check that can't fail is worthless.
+// This file has artificial bugs for the rules that no known mistake breaks.
 import { applyMistake, type Mistake } from '../../engine/guarantee/under-test/mistakes.ts';
 
 /**

@@ -1,3 +1,4 @@
+// For tests of the exercises' points: makes partly written attempts from a solution, and computes the mark of any code.
 import { readFileSync } from 'node:fs';
 import type { Outcome } from '../../engine/guarantee/marking/judge.ts';
 import { type Mark, markOf } from '../../engine/guarantee/marking/mark.ts';

@@ -4,7 +4,11 @@ import type { Exercise } from '../../workspace/exercises/catalog.ts';
 import { isOurs } from '../../workspace/exercises/curriculum.ts';
 import { type PlacedSlip, slipLines } from '../verify/slip-places.ts';
 
-/** Fails for slips. An exercise that was written for an older release lacks the line `slips: fail`, and gets warnings. */
+/**
+ * Fails the test if an exercise has slips, which are mistakes in its checks. An instructor's exercise only gets
+ * warnings if its slips are all tolerated, or if its brief lacks the line `slips: fail`, as one written for an older
+ * release does.
+ */
 export async function expectNoSlips(
   exercise: Exercise,
   slips: readonly PlacedSlip[],

@@ -19,7 +19,7 @@ export function findRefusedImports(folder: string, codeOf = read): readonly stri
   const loaded = [name, `${name}.test`, 'tour', 'live', 'lab', 'checks/game', 'checks/blank'];
   const files = new Set(loaded.map((each) => `${folder}/${each}.ts`));
   const sentences: string[] = [];
-  // A set goes on to what was added meanwhile.
+  // Iterating over a set also visits what's added meanwhile, so this follows imports transitively.
   for (const file of files)
     for (const each of importsIn(file, codeOf(file))) {
       const refusal = findRefusal(file, each);

@@ -1,5 +1,5 @@
-// The quick checks share their threads, and loading an attempt freezes built-ins. With that done first, the order of
-// the files doesn't matter.
+// Vitest's setup file for the quick checks. They share their threads, and loading an attempt freezes JavaScript's
+// built-ins. Freezing those before any test runs means that the order of the test files doesn't matter.
 import { protectBuiltIns } from '../../engine/guarantee/language/built-ins.ts';
 
 protectBuiltIns();

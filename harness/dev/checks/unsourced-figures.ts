@@ -1,9 +1,8 @@
 /**
- * The figures and dates on a slide that nobody is named for: numbers in its text, if it has no paragraph
- * of the class `source`. Numbers that are names do not count (exercise 05, term 2), nor minutes of the
- * day (the exercises' front matter has them), nor small numbers as examples have them, nor those in
- * code, in an enumeration, or in an address. A comment `figures: …` on the slide says where its numbers
- * come from if that is nothing to be shown.
+ * Finds the figures and dates on a slide that cite no source. A slide cites one with a paragraph of the class `source`,
+ * or, if the source isn't to be shown, with a comment `figures: …`. Some numbers need none: names (exercise 05, term
+ * 2), minutes of the day (the exercises' front matter has them), small numbers as in examples, and those in code, in an
+ * enumeration, or in an address.
  */
 export function unsourcedFigures(slide: string): readonly string[] {
   if (/class="source"/.test(slide) || /<!--\s*figures:\s*[^\s-]/.test(slide)) return [];

@@ -1,3 +1,6 @@
+// Finds vacuous checks: parts of an exercise's tests that never run or can never fail, and so prove nothing. Like a
+// coverage tool, it instruments the checks with probes. Then it judges the solution and the known mistakes, and reports
+// as slips the rules and the places in the code ("sites") that none of those runs has used.
 import { readFileSync } from 'node:fs';
 import { dirname, sep } from 'node:path';
 import type { Guarantee } from '../../engine/guarantee/guarantee.ts';
@@ -92,7 +95,7 @@ export async function vacuityOf(
   if (!holds)
     return [
       ...slips,
-      ...undone(exercise, usage, false),
+      ...unusedDeclarations(exercise, usage, false),
       ...unusedSites(
         exercise,
         siteUsage.visits,
@@ -116,7 +119,7 @@ export async function vacuityOf(
     for (const guarantee of await load(code)) if (!usage.isUsed(`rule ${rule}`)) judged(guarantee);
   }
   const unused = () => [
-    ...undone(exercise, usage),
+    ...unusedDeclarations(exercise, usage),
     ...unusedSites(exercise, siteUsage.visits, counts),
   ];
   for (const { isCatcher, isUnmasking } of PASSES)
@@ -139,13 +142,24 @@ const OPENING_RUNS = 1_000;
 /** So many mistakes also meet the guarantees that aren't meant to catch them. Each takes as long as the solution. */
 const MAX_JUDGED_IN_FULL = 20;
 
-/** The cheapest first: a mistake's own guarantee fails early. Unmasking switches off the rules that have objected. */
+/**
+ * The passes over the mistakes, the cheapest first. With `isCatcher`, a mistake only meets the guarantee that's meant
+ * to catch it, which fails early. `isUnmasking` switches off the rules that have already objected, because they may
+ * hide other rules.
+ */
 const PASSES = [true, false].flatMap((isCatcher) =>
   [false, true].map((isUnmasking) => ({ isCatcher, isUnmasking })),
 );
 
-/** What the engine was told of, and no run has used. A rule only counts for the exercise that defines it. */
-function undone(exercise: Exercise, usage: Usage, withRules = true): readonly PlacedSlip[] {
+/**
+ * The slips for what the checks declared to the engine, and no run has used. A rule only counts for the exercise that
+ * defines it.
+ */
+function unusedDeclarations(
+  exercise: Exercise,
+  usage: Usage,
+  withRules = true,
+): readonly PlacedSlip[] {
   const excused = placesBelow(exercise, EXCUSE);
   return usage.unused
     .flatMap(({ key, guarantee, ...slip }) => {
@@ -160,7 +174,10 @@ function undone(exercise: Exercise, usage: Usage, withRules = true): readonly Pl
     .filter(({ place }) => !excused.includes(place));
 }
 
-/** Also has the sites of files that the test file doesn't import. */
+/**
+ * Bundles an exercise's tests with probes, and returns their sites and a function that loads the guarantees for some
+ * code. The sites include those in check files that the test file doesn't import.
+ */
 async function probed(exercise: Exercise) {
   const sites: CheckSite[] = [];
   const imported = (await filesOfTests(exercise)).filter((file) =>

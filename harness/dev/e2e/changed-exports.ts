@@ -1,4 +1,6 @@
-// Finds the exports that can't be used as in a release, by compiling the modules that old-uses.ts writes.
+// The backward-compatibility test of our public types: finds the exports that can no longer be used as in a release.
+// For each released export, old-uses.ts writes a module that uses today's export in the old way. This file compiles
+// those modules, and reports each compiler error or removed member as a "break".
 import { posix } from 'node:path';
 import ts from 'typescript-service';
 import {
@@ -115,7 +117,7 @@ function exportsOf(
     }));
 }
 
-/** Their files may move, so they're found by name. */
+/** Today's opaque types (see `ExportComparison`). Their files may move, so they're found by name. */
 function opaqueTypesOf(
   program: ts.Program,
   { folder, opaque }: ExportComparison,

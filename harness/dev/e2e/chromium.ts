@@ -1,9 +1,10 @@
+// Starts the machine's Chromium through Playwright, for the tests that need a browser. Without one, they're skipped.
 import { type Browser, chromium } from 'playwright-core';
 import { findChromium } from '../../workspace/system/find-chromium.ts';
 
 const executablePath = findChromium();
 export const lacksChromium = executablePath === undefined;
-/** For the end of a title. */
+/** A suffix for a test's title, which says why it's skipped. */
 export const ifSkipped = lacksChromium ? ' (skipped: no Chromium on this machine)' : '';
 
 /** For each new context, Chromium would render the popups of its address bar. That costs more than our largest page. */

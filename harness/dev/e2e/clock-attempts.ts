@@ -1,3 +1,4 @@
+// Fixtures for end-to-end tests of the commands: attempts at exercise 01, the Lamport clock, in temporary folders.
 import { join } from 'node:path';
 import { expect } from 'vitest';
 import { findExercise } from '../../workspace/exercises/catalog.ts';
@@ -11,13 +12,14 @@ export const folder = makeTemporaryFolder('an attempt of mine ');
 export const clock = '01-lamport-clock';
 export const solution = solutionOf(findExercise('01'));
 
-/** An attempt at the clock, written to a folder of its own. */
+/** Saves `source` as an attempt in a folder of its own, and returns that folder, for `--from`. */
 export function attempt(name: string, source: string): string {
   const from = join(folder, name);
   save(join(from, clock, 'lamport-clock.ts'), source);
   return from;
 }
 
+/** Saves the solution as an attempt, with the text `from` replaced by `to`, and returns the attempt's folder. */
 export function edited(name: string, from: string, to: string): string {
   expect(solution).toContain(from);
   return attempt(

@@ -1,3 +1,4 @@
+// A link checker for tests of the documentation. It only follows links within the repository.
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { marked } from 'marked';

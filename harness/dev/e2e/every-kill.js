@@ -1,6 +1,8 @@
-// For tests: `node every-kill.js <files, with commas> <command…>` prints, as JSON, every way in which a kill can end.
-// A kill leaves the disk as it is at that moment. So the command runs once, and the disk is recorded after each file
-// operation and in the middle of each write. Then each record is laid out again and recovered, with the same kills.
+// For tests of crash recovery: `node every-kill.js <files, with commas> <command…>` prints, as JSON, every state in
+// which those files can end up if the command is killed at any point and then recovered. A kill leaves the disk as it
+// is at that moment. So the command runs only once, with `fs` patched to take a snapshot after each file operation and
+// in the middle of each write. Then each snapshot is restored and `recover` runs on it, which takes further snapshots,
+// because recovery can be killed too.
 import fs from 'node:fs';
 import { syncBuiltinESMExports } from 'node:module';
 import { dirname } from 'node:path';
@@ -20,7 +22,7 @@ const kills = new Set();
 let said = '';
 let isRecording = false;
 
-const tops = () => [
+const watchedPaths = () => [
   ...watched.split(','),
   ...real
     .readdirSync('.kata')
@@ -35,10 +37,11 @@ function under(path) {
   return [[path, null], ...real.readdirSync(path).flatMap((name) => under(`${path}/${name}`))];
 }
 
-const now = () => JSON.stringify({ files: Object.fromEntries(tops().flatMap(under)), said });
+const takeSnapshot = () =>
+  JSON.stringify({ files: Object.fromEntries(watchedPaths().flatMap(under)), said });
 
-function layOut(files) {
-  for (const path of tops()) real.rmSync(path, { recursive: true, force: true });
+function restoreSnapshot(files) {
+  for (const path of watchedPaths()) real.rmSync(path, { recursive: true, force: true });
   for (const [path, text] of Object.entries(files)) {
     real.mkdirSync(text === null ? path : dirname(path), { recursive: true });
     if (text !== null) real.writeFileSync(path, text);
@@ -51,11 +54,11 @@ for (const name of Object.keys(fs).filter((each) => CHANGES.test(each))) {
     if (isRecording && name === 'writeFileSync') {
       const [path, text, options] = given;
       real.writeFileSync(path, text.slice(0, text.length / 2), options);
-      kills.add(now());
+      kills.add(takeSnapshot());
       given = [path, text.slice(text.length / 2), { flag: 'a' }];
     }
     const result = real[name](...given);
-    if (isRecording) kills.add(now());
+    if (isRecording) kills.add(takeSnapshot());
     return result;
   };
 }
@@ -73,11 +76,11 @@ try {
   for (const kill of kills) {
     const left = JSON.parse(kill);
     isRecording = false;
-    layOut(left.files);
+    restoreSnapshot(left.files);
     said = left.said;
     isRecording = true;
     await recover();
-    ends.add(now());
+    ends.add(takeSnapshot());
   }
 } finally {
   process.stderr.write = complain;

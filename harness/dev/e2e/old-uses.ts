@@ -20,7 +20,11 @@ export type FindToday = (symbol: ts.Symbol, isBase: boolean) => Export | undefin
 
 const TYPES = ts.SymbolFlags.Class | ts.SymbolFlags.Interface | ts.SymbolFlags.TypeAlias;
 
-/** The module's text. Each use is a statement whose name begins with a verb, such as `read_0`. */
+/**
+ * Returns the module's text. Each use is a statement whose name begins with a verb, such as `read_0`. Most are
+ * assignability checks: `Read` compiles if today's type fits where the released one was expected, and `Write` if the
+ * released type fits today's.
+ */
 export function writeUses(
   checker: ts.TypeChecker,
   released: Export,

@@ -1,4 +1,7 @@
-/** What migrations can't do to a given server, and packages that bring their own server or driver. */
+/**
+ * End-to-end tests of the library's `postgres()`. They check that a migration leaves a server that the user supplies as
+ * it was, that errors name their line, and that Fastify and a second copy of `pg` work in a run.
+ */
 import { AsyncResource } from 'node:async_hooks';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -18,6 +21,7 @@ let load: NodeJS.Require;
 let library: typeof Library;
 let url: string;
 
+/** Runs SQL statements on a new connection, and returns the rows of each. */
 async function ask(address: string, ...statements: string[]): Promise<unknown[]> {
   const client = new (load('pg').Client)(address);
   await client.connect();

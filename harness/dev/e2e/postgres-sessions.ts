@@ -1,4 +1,7 @@
-/** The sessions that postgres.test.ts plays on a plain server and through the library, to compare their results. */
+/**
+ * SQL scripts for differential testing: postgres.test.ts plays each on a plain PostgreSQL server and through the
+ * library, and compares the results.
+ */
 
 /** A connection. It resolves with the rows of the last statement, or with the error's code. */
 type Connection = (sql: string, ...parameters: unknown[]) => Promise<unknown>;
@@ -50,6 +53,7 @@ async function untilOtherWaits(holder: Connection): Promise<void> {
   while (rowsOf(await holder('select from pg_locks where not granted')).length === 0);
 }
 
+/** The scripts that have to give the same result both ways, by their titles. */
 export const ALIKE: Record<string, TwoSessionScript> = {
   "a project's own now()": inOrder('select (app.now() - now())::text'),
   'the names and types of the clock': inOrder(
@@ -114,7 +118,7 @@ export const ALIKE: Record<string, TwoSessionScript> = {
   },
 };
 
-/** By the words of the warning that names the difference. */
+/** The scripts whose results are known to differ, by the words of the library's warning about that difference. */
 export const DIFFERENT: Record<string, TwoSessionScript> = {
   "'now' as a time": inOrder("update jobs set until = 'now' returning until <= now()"),
   "'now()' as a time": inOrder(['select $1 <= now()', 'now()']),

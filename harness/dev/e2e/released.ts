@@ -1,9 +1,13 @@
+// For the tests of compatibility with older releases: which releases to test, and samples of what each one printed or
+// stored, which today's code still has to read.
 import { commitNamed } from '../../base/git.js';
 import { type Release, RELEASES } from '../../compat/releases.ts';
 import { ROOT } from '../../workspace/system/paths.js';
 import fixtures from './fixtures/releases.json' with { type: 'json' };
 
-/** A copy of the repository may lack the history. old-releases.test.ts says so. */
+/**
+ * The releases whose commits git has here. A copy of the repository may lack some, which old-releases.test.ts reports.
+ */
 export const IN_HISTORY = RELEASES.filter(({ commit }) => commitNamed(ROOT, commit) !== undefined);
 
 /** The oldest release for each value of `keyOf`. A test that only depends on that value needs no others. */

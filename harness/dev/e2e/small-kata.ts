@@ -1,3 +1,5 @@
+// Fixtures for tests of installing and updating: a tiny git repository with the real launcher and updater, and a
+// `Folder` in which a test runs commands and edits files as a user would.
 import { spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -40,7 +42,7 @@ export class Folder {
     return existsSync(file) ? readFileSync(file, 'latin1') : undefined;
   }
 
-  /** Undefined removes a file. */
+  /** Writes files, by their paths in this folder. An undefined text removes the file. */
   write(files: Readonly<Record<string, string | undefined>>): this {
     for (const [path, text] of Object.entries(files)) {
       const file = join(this.root, path);
@@ -107,7 +109,7 @@ export function killUpdate(checkout: Folder, nth: number): void {
   expect(checkout.kata(['update'], { NODE_OPTIONS })).not.toContain('Next');
 }
 
-/** No settings of this machine, and no network. */
+/** Environment variables that keep git away from this machine's settings, and npm off the network. */
 const ALONE = {
   GIT_CONFIG_GLOBAL: join(tmpdir(), 'no settings'),
   GIT_CONFIG_NOSYSTEM: '1',

@@ -97,5 +97,8 @@ function some(files: readonly string[]): string {
 
 const ONLY_QUICK = 'For the quick tests alone: npm run verify';
 const MAX_NAMED = 3;
-/** The quick tests in these folders walk through documents, decks and sources, and name none of them. */
+/**
+ * The quick tests in these folders always run, because they read documents, decks and sources without naming them, so
+ * their dependencies can't be found.
+ */
 const READS_ALL_FILES = /^(harness\/dev\/checks|slides)\//;

@@ -1,3 +1,5 @@
+// Runs vitest for `npm run verify`, through its Node API: it picks the test files in the scope (see scope.ts), starts
+// the slow ones first, and turns vitest's results into the checks that the command counts and prints.
 import { relative, sep } from 'node:path';
 import { BaseSequencer, createVitest, type TestModule, type TestSpecification } from 'vitest/node';
 import type { Reporter } from 'vitest/reporters';
@@ -128,7 +130,10 @@ interface TestError {
   readonly stack?: string;
 }
 
-/** A check's message says what to write. Those who change the harness also want the line of the test. */
+/**
+ * The results of one test file. A failure's message is enough for an exercise's author. With `isAll`, the whole harness
+ * is checked, and its maintainers also get the test's file and line.
+ */
 function checksIn(module: TestModule, isAll: boolean): readonly CheckResult[] {
   const file = relative(ROOT, module.moduleId);
   const suites = [module, ...module.children.allSuites()];
