@@ -1,4 +1,6 @@
 // @ts-check
+// Runs git synchronously, for the updater and for the commands that read the checkout's history. `askGit` returns the
+// exit code with the output, `git` throws if git fails, and `gitKnows` returns undefined in that case.
 import { spawnSync } from 'node:child_process';
 import { environment } from './invocation.js';
 import { UserError } from './user-error.js';
@@ -41,7 +43,7 @@ export class Distrust extends UserError {
   }
 }
 
-/** Why git won't work in this folder, if it distrusts it. */
+/** The error to show if git distrusts this folder, and otherwise undefined. */
 export function distrustOf(/** @type {string} */ folder) {
   try {
     askGit(folder, ['rev-parse', '--git-dir']);
@@ -62,7 +64,7 @@ export function git(
   throw new UserError(`git ${args[0]} failed: ${reasonIn(answer)}`, 'git status');
 }
 
-/** The same for a question that may have no answer. */
+/** What git printed, or undefined if it failed. It's for questions that may have no answer. */
 export function gitKnows(/** @type {string} */ folder, /** @type {string[]} */ ...args) {
   const { exitCode, stdout } = askGit(folder, args);
   return exitCode === 0 ? stdout.replace(/\n$/, '') : undefined;
@@ -98,6 +100,7 @@ export function treeOf(/** @type {string} */ folder, /** @type {string | undefin
   );
 }
 
+/** Replaces the contents of git's index with these files. `index.env` may name a temporary index file. */
 export function fillIndex(
   /** @type {string} */ root,
   /** @type {Tree} */ files,

@@ -12,7 +12,7 @@ export class UserError extends Error {
   }
 }
 
-/** Prints a UserError or a full disk, and sets the exit code. @throws any other error */
+/** Prints a UserError, or advice for a full disk or a locked file, and sets the exit code. @throws any other error */
 export function reportError(/** @type {unknown} */ error) {
   const { name, code = '', message, next } = /** @type {UserError & { code?: string }} */ (error);
   // Not instanceof: an update that's finished later runs a copy of this file.

@@ -1,3 +1,5 @@
+// The command line that `npm test` and `npm run trace` share: which exercises and guarantees to judge, and whose code.
+// This file declares those arguments, resolves them, and passes them to the runner.
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Command } from 'commander';
@@ -35,7 +37,7 @@ export interface AskedRun {
   readonly results: readonly ExerciseResult[];
   /** The folder that the code came from, if it isn't `exercises/`. */
   readonly from: string | undefined;
-  /** The folder or file that was named for it. Later commands name it again. */
+  /** The folder or file that the user named as the code's source. The commands that we suggest name it again. */
   readonly source: string | undefined;
   /** The exercises that somebody's folder lacks, if all that it has were judged. */
   readonly missing: readonly Exercise[];
@@ -49,7 +51,7 @@ export interface AskedRun {
 export async function runAsked(
   query: string | undefined,
   options: AskedOptions,
-  { onFirstFailure, ...more }: Meanwhile = {},
+  { onFirstFailure, ...more }: ReportingOptions = {},
 ): Promise<AskedRun> {
   const place = query === undefined || query === 'all' ? undefined : placeNamed(query);
   const typed = options.from ?? (place?.isOurs === false ? place.path : undefined);
@@ -66,14 +68,14 @@ export async function runAsked(
   return { results, from, source, missing };
 }
 
-interface Meanwhile extends Pick<RunOptions, 'trace' | 'onProgress'> {
+interface ReportingOptions extends Pick<RunOptions, 'trace' | 'onProgress'> {
   /** As for `run`, which only reports a failure early if it judges a single exercise. */
   readonly onFirstFailure?: (failure: Outcome, exercise: Exercise, from?: string) => Promise<void>;
 }
 
 /**
- * The exercise that was asked for; without a name the implied one, or the next. Of somebody's folder it's all
- * that there are.
+ * Chooses the exercise that was named, or else the implied one, or else the next. For somebody else's folder and no
+ * name, it chooses all the exercises in that folder.
  */
 function choose(
   query: string | undefined,

@@ -1,3 +1,5 @@
+// The `--debug` option of `npm test` and `npm run replay`. This file checks the port, and a worker then plays the
+// failing run under Node's inspector (workspace/runner/debug.ts).
 import { once } from 'node:events';
 import { createServer } from 'node:net';
 import { type Command, Option } from 'commander';
@@ -34,7 +36,7 @@ export async function debugFailure(
   failure: StoredFailure | undefined,
   port = USUAL_PORT,
 ): Promise<void> {
-  // An editor that's already looking there has to try again.
+  // Listen briefly, to learn whether the port is free. An editor that connects meanwhile is dropped, and tries again.
   const server = createServer((socket) => socket.destroy());
   const debugPort = await listen(server, port).catch(({ code }: NodeJS.ErrnoException) => {
     const why = code === 'EADDRINUSE' ? 'is taken' : "isn't allowed";
@@ -45,5 +47,5 @@ export async function debugFailure(
   await run([exercise], { only, seed, runs, replay, from, debugPort });
 }
 
-/** Debuggers look there first. */
+/** The default port of Node's inspector, where debuggers look first. */
 const USUAL_PORT = 9229;

@@ -1,5 +1,6 @@
-// Plain JavaScript that any Node can read, so that an old one gets a sentence and not a syntax error. It imports none
-// of our files at first, because an update may have stopped between two of them.
+// The entry point of the kata's commands. It finishes an interrupted update if there is one, and then hands over to
+// run-command.js. It's plain JavaScript that any Node can read, so that an old one gets a sentence and not a syntax
+// error. It imports none of our files at first, because an update may have stopped between two of them.
 import { existsSync } from 'node:fs';
 import module from 'node:module';
 import { fileURLToPath } from 'node:url';

@@ -1,3 +1,5 @@
+// Finds out whether a newer version of the kata exists, so that `npm start` and `npm run doctor` can suggest `npm run
+// update`. It may fetch from the remote, but never changes the working tree.
 import { spawn } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';

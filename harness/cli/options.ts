@@ -1,3 +1,4 @@
+// The command-line arguments and options that several commands share, and the parsers for their numbers.
 import { Argument, InvalidArgumentError, Option } from 'commander';
 
 /** The exercise that a command is about. */
@@ -18,7 +19,7 @@ export function guarantee(): Argument {
   return new Argument('[guarantee]', 'one guarantee alone, by its id');
 }
 
-/** The same as an option, for commands that take many exercises. */
+/** Selects one guarantee, like the argument `guarantee`, but as an option, for commands that take many exercises. */
 export function only(): Option {
   return new Option('--only <guarantee>', 'the same');
 }

@@ -1,4 +1,7 @@
 // @ts-check
+// The steps between launch.js and a command: check Node's version, install missing packages, carry people's additions
+// over after an update, compile the harness, and start workers early. It's plain JavaScript that loads each step only
+// when it's due, because neither the packages nor the compiled harness may exist yet.
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { withInvocation } from '../base/invocation.js';

@@ -1,3 +1,6 @@
+// Soak testing: judging an exercise again and again with other seeds, to find bugs that the usual seed misses. `npm run
+// soak` does it on request, and `npm start` in the background once an exercise is green. A counterexample from a soak
+// is shown, but never costs points.
 import { createHash } from 'node:crypto';
 import { DEFAULT_SEED } from '../engine/guarantee/guarantee.ts';
 import type { Outcome } from '../engine/guarantee/marking/judge.ts';
@@ -50,7 +53,7 @@ export async function* soakRounds(exercise: Exercise, soak: Soak, options: Optio
   }
 }
 
-/** A green result with the first counterexample of the idle soak. Undefined if there's none. */
+/** Runs the idle soak, and returns `green` with the first counterexample put in. Undefined if there's none. */
 export async function soakedWhileIdle(
   green: ExerciseResult,
   options: Options,
@@ -62,7 +65,10 @@ export async function soakedWhileIdle(
   return undefined;
 }
 
-/** A green result with the counterexample that another seed or release found earlier. Undefined unless that still fails. */
+/**
+ * Replays a stored failure that another seed or release found, and returns `green` with that counterexample put in.
+ * Undefined unless it still fails.
+ */
 export async function rechecked(
   green: ExerciseResult,
   options: Options,
@@ -90,7 +96,10 @@ export async function rechecked(
   return withCounterexample(green, [outcome]);
 }
 
-/** The points stay, because a mark mustn't depend on how long somebody waits. `not decided` is no counterexample. */
+/**
+ * Puts a red outcome into a green result. The points stay, because a mark mustn't depend on how long somebody waits.
+ * `not decided` is no counterexample.
+ */
 function withCounterexample(
   green: ExerciseResult,
   outcomes: readonly Outcome[],

@@ -4,8 +4,9 @@ import { HAND_OUT } from '../../base/hand-out.js';
 import { MERGE_SUBJECT } from '../../updater/lineage.js';
 
 /**
- * The version of our file that somebody has edited. Updaters don't write that down, so it's the one that differs in the
- * fewest lines. Their own commits don't count: an update's merge has ours as its second parent.
+ * Finds the released version of a file that the user's `edited` copy began as, for the three-way merge in merge.js.
+ * Updaters don't record it, so this takes the version in git's history that differs in the fewest lines. The user's own
+ * commits don't count: an update's merge has the kata's commit as its second parent.
  */
 export function baseVersion(
   /** @type {string} */ root,
@@ -30,7 +31,7 @@ export function baseVersion(
   return versions.toSorted((a, b) => a.distance - b.distance)[0]?.text;
 }
 
-/** Without what a formatter changes. */
+/** The lines of a text, without the spaces, quotes, semicolons and commas that a formatter may change. */
 function wordsByLine(/** @type {string} */ text) {
   return new Set(text.replaceAll(/[ \t\r'";,]/g, '').split('\n'));
 }

@@ -1,4 +1,9 @@
 // @ts-check
+// Moves the code that people have added to one of the kata's files, such as a guarantee in a test file, into the
+// version that an update has brought. There are three versions: `base` is the file that they began with, `edited` is
+// their copy, and `current` is the updated file. Each statement that only `edited` has is added to `current`, along
+// with the imports and declarations that it uses. In these comments, "ours" is the kata's code, and "theirs" the
+// user's.
 import MagicString from 'magic-string';
 import { KINDS } from '../../workspace/exercises/guarantee-calls.js';
 import { partsOf } from './parts.js';
@@ -36,7 +41,9 @@ export function mergeAdditions(versions, exists, misfit = () => undefined) {
   const places = new Map();
   const leftOut = [];
 
-  /** Whether a name is one of ours, and not public. */
+  /**
+   * Whether a name comes from the kata's checks or from the base file, and so may mean something else after an update.
+   */
   function mayHaveChanged(/** @type {string} */ name) {
     const source = declaring(edited, name)?.from?.source;
     return (
@@ -108,7 +115,10 @@ export function mergeAdditions(versions, exists, misfit = () => undefined) {
   return { text: text.toString(), leftOut, hasChanges };
 }
 
-/** What somebody has done to a file. An import counts only through the code that uses it. */
+/**
+ * Finds the parts that the user added, and whether they changed or removed any of ours. An import counts only through
+ * the code that uses it.
+ */
 function compare(/** @type {readonly Part[]} */ base, /** @type {readonly Part[]} */ edited) {
   const counts = (/** @type {Part} */ part) => !(part.from && part.declares.length > 0);
   // With a run between its backticks, our `yourRuns` is their statement.

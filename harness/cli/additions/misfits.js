@@ -1,4 +1,7 @@
 // @ts-check
+// Finds the additions that merge.js should leave out, although every name that they use still exists: code that no
+// longer fits the types of the checks, and known mistakes whose edit no longer applies to the solution. Such an
+// addition could keep a whole exercise or its game from loading.
 import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
@@ -47,7 +50,9 @@ export function staleMistakes(/** @type {string} */ file, /** @type {string} */ 
   return new Map(stale.map(({ shape }) => [shape, "its edit doesn't fit today's solution"]));
 }
 
-/** An edit may quote the solution with or without the comments that mark its steps. */
+/**
+ * Code without line comments and white space, because an edit may quote the solution with or without its step markers.
+ */
 function bare(/** @type {string} */ code) {
   return code.replaceAll(/\/\/.*|\s/g, '');
 }
@@ -56,5 +61,8 @@ const TSC =
   'node_modules/typescript/bin/tsc --ignoreConfig --noEmit --pretty false --module nodenext --allowImportingTsExtensions --skipLibCheck --checkers 1'.split(
     ' ',
   );
-/** A wrong value, member, call or number of arguments. Working code often has other errors, such as a missing type. */
+/**
+ * TypeScript's error codes for a wrong value, member, call or number of arguments. Other errors, such as a missing
+ * type, are common in working code.
+ */
 const MISUSES = [2322, 2339, 2345, 2349, 2551, 2554, 2555, 2559, 2739, 2740, 2741, 2769];

@@ -1,4 +1,6 @@
 // @ts-check
+// Parses a TypeScript file into the parts that merge.js compares and moves. Each part knows which names it declares and
+// which it uses, so that an added statement can bring its imports and helper functions along.
 import { parseAst } from 'rolldown/parseAst';
 import { KINDS } from '../../workspace/exercises/guarantee-calls.js';
 
@@ -81,7 +83,7 @@ function fieldOf(/** @type {Node | undefined} */ object, /** @type {string} */ n
   return object?.properties?.find((/** @type {Node} */ { key }) => key?.name === name)?.value;
 }
 
-/** Only those that are written as plain strings. @returns {string[][]} */
+/** The [from, to] pairs of a known mistake's `edit`, as far as they're plain strings. @returns {string[][]} */
 function editsIn(/** @type {Node | undefined} */ list) {
   /** @type {Node[]} */
   const elements = list?.elements ?? [];

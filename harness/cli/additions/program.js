@@ -1,6 +1,8 @@
 // @ts-check
-// Carries people's additions from the named folders of `.kata/attempts` into today's files, and prints what it did.
-// It's plain JavaScript, because the shared index is among those files, and the harness is compiled with that.
+// Runs after an update, which replaces the kata's files and keeps people's edited copies in `.kata/attempts`. For each
+// folder of copies in its arguments, this program merges people's additions back into the updated files (see merge.js),
+// prints what it did, and writes a reminder about what didn't fit. It's plain JavaScript, because the index of
+// `exercises/shared/` is among those files, and the harness is compiled with that index.
 import {
   existsSync,
   readdirSync,
@@ -35,7 +37,7 @@ for (const folder of process.argv.slice(2)) {
   writeFileSync(join(folder, CARRIED), '');
 }
 
-/** @returns {string[]} sentences about what stays behind in the copy */
+/** Merges the additions of one copy into the updated file. @returns {string[]} sentences about what stays behind */
 function carry(/** @type {string} */ folder, /** @type {string} */ path) {
   const copy = `${folder}/${path}`;
   // Release 811bf451 has its outages among the exercises.

@@ -1,3 +1,4 @@
+// `npm run bench`, for maintainers: chooses one of the benchmarks in dev/bench/ and runs it.
 import { Argument, Command } from 'commander';
 import { editorErrors } from '../../dev/bench/editor.ts';
 import { bench } from '../../dev/bench/index.ts';

@@ -1,3 +1,5 @@
+// `npm run bet`: a quiz for people whose exercise is green. It describes one change to the solution (a known mistake),
+// asks which guarantee that breaks, and then runs the changed solution to show the counterexample.
 import { Command } from 'commander';
 import { print } from '../../base/invocation.js';
 import { UserError } from '../../base/user-error.js';

@@ -1,3 +1,6 @@
+// `npm run diff`: compares an attempt with the solution, or with the stub. In a terminal it judges the attempt and goes
+// through it step by step (apps/diff/), while a pipe gets a plain diff. A project has no steps in common with the
+// solution, so it's compared by its scorecard. With `--from`, instructors review other people's code.
 import { readFileSync } from 'node:fs';
 import { Command, Option } from 'commander';
 import { invocation, print, printError } from '../../base/invocation.js';

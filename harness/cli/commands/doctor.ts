@@ -1,3 +1,5 @@
+// `npm run doctor`: checks this machine and this checkout, with one function for each row of the report. A row is
+// marked ✓ if all is well, ✗ if something has to be fixed, and · if the kata works anyway.
 import { spawnSync } from 'node:child_process';
 import { accessSync, constants, mkdirSync, statfsSync } from 'node:fs';
 import { join } from 'node:path';
@@ -14,7 +16,7 @@ import { findChromium } from '../../workspace/system/find-chromium.ts';
 import { paint } from '../../workspace/terminal/paint.ts';
 import { ROOT, STATE_DIR } from '../../workspace/system/paths.js';
 
-/** The result of one check, and whether the kata works without it. */
+/** The result of one check. Only the mark ✗ makes the command fail. */
 interface Finding {
   readonly what: string;
   readonly mark: '✓' | '✗' | '·';
@@ -36,7 +38,7 @@ function doctor(): boolean {
   const colour = paint();
   const findings = [
     [node(), folder(), packages(), installer()],
-    [memory(), git(), version(), files(), watching(), terminal(), chromium()],
+    [stateFolder(), git(), version(), files(), watching(), terminal(), chromium()],
   ].flat(2);
   const lines = findings.flatMap(({ what, mark, says, next }) =>
     [...wrap(says, 62), ...(next === undefined ? [] : [next])].map((line, i) => {
@@ -111,7 +113,7 @@ function isShared(): boolean {
   return SHARED_DISKS.has(statfsSync(ROOT).type >>> 0);
 }
 
-function memory(): Finding {
+function stateFolder(): Finding {
   try {
     mkdirSync(STATE_DIR, { recursive: true });
     accessSync(STATE_DIR, constants.W_OK);

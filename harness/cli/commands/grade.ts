@@ -1,3 +1,5 @@
+// `npm run grade`: grades this checkout, or a whole class's hand-ins. This file checks that the options go together,
+// and reads the files that they name. apps/grade/ finds the hand-ins, judges them and writes the reports.
 import { Command, InvalidArgumentError } from 'commander';
 import { environment, print, printError, setExitCode } from '../../base/invocation.js';
 import { type MarkSheet, readMarkSheet } from '../../apps/grade/answers.ts';
@@ -153,7 +155,7 @@ function percentage(typed: string): number {
   throw new InvalidArgumentError('It has to be a whole number from 0 to 100.');
 }
 
-/** Not where the grades go, so that those can go through a pipe. */
+/** Prints a remark to stderr, so that the grades on stdout can go through a pipe. */
 function say(sentences: string): void {
   printError(`${paragraph(visible(sentences))}\n`);
 }

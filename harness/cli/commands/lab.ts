@@ -1,3 +1,5 @@
+// `npm run lab`: runs the measurements in an exercise's `lab.ts` against the attempt (see apps/lab/). It prints tables
+// and charts, and saves them as SVG and CSV in `.kata/`. A lab gives no verdict and no points.
 import { existsSync } from 'node:fs';
 import { dirname, join, relative, sep } from 'node:path';
 import { Command, Option } from 'commander';
@@ -61,7 +63,7 @@ async function lab(query: string | undefined, options: LabOptions): Promise<bool
   }
   const again = `npm test ${numberOf(exercise)}${options.from === undefined ? '' : ` -- --from ${pasted(options.from)}`}`;
   const attempt = attemptAt(exercise, options.from);
-  // It complains about a missing or empty file, before the compiler would.
+  // This throws for a missing or empty file, with a better message than the compiler's.
   attemptText(attempt);
   const { files, title, jobs, runs, report } = await load(exercise, attempt, again, options);
   const began = performance.now();
@@ -90,7 +92,11 @@ async function lab(query: string | undefined, options: LabOptions): Promise<bool
 
 // ── Which one ────────────────────────────────────────────────────────────────────────────────────
 
-/** Undefined if nobody asked for one, and you aren't in a folder that has one. */
+/**
+ * The exercise that was named, or else the one whose folder the user is in. Undefined if there's neither.
+ *
+ * @throws UserError if it has no lab
+ */
 function askedLab(query: string | undefined): Exercise | undefined {
   const asked = query === undefined ? exerciseAround(workingDirectory()) : findExercise(query);
   if (asked === undefined || existsSync(labOf(asked))) return asked;

@@ -1,3 +1,5 @@
+// `npm run mistake`, for instructors: puts one of an exercise's known mistakes (its `mistakes.ts`) into the solution,
+// and shows the counterexample, so that a class can guess the bug. `--tell` then reveals the changed lines.
 import { Command } from 'commander';
 import { print, setExitCode } from '../../base/invocation.js';
 import { wrap } from '../../engine/text/wrap.ts';

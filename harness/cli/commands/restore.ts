@@ -1,3 +1,5 @@
+// `npm run restore`: lists the copies that `reset`, `catch-up` and `update` have kept in `.kata/attempts`, or puts one
+// of them back in place of the exercise's file.
 import { lstatSync, readFileSync } from 'node:fs';
 import { relative } from 'node:path';
 import { Command } from 'commander';

@@ -1,3 +1,5 @@
+// `npm run soak`: a soak test, which judges an exercise with many more random schedules than `npm test` does. It goes
+// in rounds with different seeds (see ../soaking.ts), and stops at the first round that doesn't hold.
 import { randomInt } from 'node:crypto';
 import { Command, Option } from 'commander';
 import { print, setExitCode } from '../../base/invocation.js';
@@ -76,6 +78,7 @@ function leftOut(exercise: Exercise, { guarantees }: ExerciseResult): string {
   return others.map(({ id }) => ` · ${id}: left out, it's the same every time\n`).join('');
 }
 
+/** The story of a round's failure, and the command that repeats it. `options` gives that command's flags. */
 async function broken(
   { exercise, guarantees, troubles }: ExerciseResult,
   from: string | undefined,

@@ -1,3 +1,5 @@
+// `npm run update`: updates this checkout (see updater/), or with `--hand-out` makes a copy of the kata without
+// solutions for students. An update without options doesn't get here, because run-command.js starts it directly.
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { Command } from 'commander';

@@ -1,3 +1,6 @@
+// `npm run verify`, for the kata's authors. It checks in three stages: that each exercise has all its files, that
+// generated files are up to date (`--fix` rewrites them), and then types, lint, format and tests side by side. The
+// checks themselves are in dev/verify/.
 import { stripVTControlCharacters } from 'node:util';
 import { Command } from 'commander';
 import { readPart } from '../../apps/grade/parts.ts';
@@ -159,7 +162,7 @@ function tell(checks: readonly CheckResult[]): readonly CheckResult[] {
   return checks;
 }
 
-/** The last line. */
+/** Prints the closing line with the numbers of passed and failed checks, and sets the exit code. */
 function count(checks: readonly CheckResult[]): void {
   const those = (wanted: CheckResult['state']) => checks.filter(({ state }) => state === wanted);
   const [passed, failed, skipped] = [those('passed'), those('failed'), those('skipped')];
@@ -181,7 +184,7 @@ function list(title: string, items: readonly string[]): void {
   printLine([title, ...items.map((item) => ` · ${item}`)].join('\n'));
 }
 
-/** Also one that's still empty. @throws UserError if none or more than one fits */
+/** Finds an exercise by its name, even if its folder is still empty. @throws UserError if none or more than one fits */
 function folderOf(query: string): Exercise {
   const name = query.replace(/^(\.\/)?(exercises|solutions)\/(outages\/)?|\/$/g, '');
   const all = fitting(name, folders());

@@ -23,7 +23,7 @@ export function board(
     const [mark, state] = stateOf(each);
     const figures = [`${each.minutes} min`, ...(isWeighted ? [`weight ${each.weight}`] : [])];
     // Leave out the title, because the id says the same.
-    if (width() < ENOUGH) return [mark, each.id, ...figures];
+    if (width() < MIN_COLUMNS_FOR_TITLES) return [mark, each.id, ...figures];
     return [mark, each.id, each.title, ...figures, state];
   });
   const lines = columns(rows)
@@ -49,7 +49,7 @@ function summaryOf(modules: readonly Module[], green: ReadonlySet<string>): stri
   return `${group}: ${left.length} of ${all.length} to go, about ${minutes} minutes.`;
 }
 
-/** Characters a line in which there's room for titles. */
-const ENOUGH = 78;
+/** The width from which the board has room for the exercises' titles, in characters. */
+const MIN_COLUMNS_FOR_TITLES = 78;
 const TITLE = 'Patterns of Distributed Systems: the kata';
 const ALL_GREEN = 'Every exercise is green.';

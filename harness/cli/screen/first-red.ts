@@ -21,7 +21,10 @@ export class FirstRed {
     this.#screen = screen;
   }
 
-  /** The failure gets the room that it has in the result. Lines that left the window couldn't be taken back. */
+  /**
+   * Shows a failure at the size that it will have in the final result, because lines that scroll out of the window
+   * can't be erased.
+   */
   show(failure: Outcome, source: Source): void {
     if (!this.#canErase()) return;
     const room = { rows: this.#screen.rows - BELOW_THE_STORY, columns: width() };
@@ -43,7 +46,7 @@ export class FirstRed {
     return this.#screen.isTTY && !isPlain();
   }
 
-  /** Makes room for the whole result. */
+  /** Erases what was shown, to make room for the whole result. */
   clear(): void {
     if (this.#lines > 0) this.#screen.write(`\r\u001B[${this.#lines}A\u001B[J`);
     this.#lines = 0;

@@ -1,3 +1,6 @@
+// Lets people step through a failing run with the arrow keys in `npm start`. A recording lists the calls that the
+// attempt made for each event. This file moves a position through that list, and renders the code and the part of the
+// diagram at that position. A recording with turns is shown page by page instead (turn-pages.ts).
 import type { WindowSize } from '../../engine/story/window-size.ts';
 import { fitting, listing } from '../../engine/story/recording/listing.ts';
 import type { RecordedCall, Recording } from '../../engine/story/recording/recording.ts';
@@ -7,13 +10,16 @@ import { turnPages, type TurnView } from './turn-pages.ts';
 export interface RecordingPosition {
   readonly step: number;
   readonly call: number;
-  /** Of a turn. Default: its summary. */
+  /** Which view of a turn is shown. Default: its summary. */
   readonly view?: TurnView | undefined;
 }
 
 export const ARROWS = ['up', 'down', 'left', 'right'];
 
-/** Up and down go from event to event, left and right from call to call. Beyond both ends is the failure itself. */
+/**
+ * The position after an arrow key. Up and down go from event to event, left and right from call to call. Beyond both
+ * ends the position is undefined, which shows the failure itself.
+ */
 export function moved(
   recording: Recording,
   from: RecordingPosition | undefined,
@@ -75,7 +81,7 @@ export function diagramAround(
   );
 }
 
-/** Given code is only shown if none of the attendee's ran. */
+/** The calls to show for an event. Code that came with the stub is only shown if none of the attendee's ran. */
 function shownOf(calls: readonly RecordedCall[]): readonly RecordedCall[] {
   const own = calls.filter(({ isOwn }) => isOwn);
   return own.length > 0 ? own : calls;

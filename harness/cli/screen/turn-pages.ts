@@ -1,3 +1,6 @@
+// Shows one turn of a recorded run in the terminal, while somebody steps through it in `npm start`. A turn is one event
+// at one server, and its data has titled parts, each with a list of facts. The summary is abridged to about two pages,
+// while the keys `c` and `v` show the code that ran and all the values in full.
 import type { WindowSize } from '../../engine/story/window-size.ts';
 import { listing } from '../../engine/story/recording/listing.ts';
 import type { Recording } from '../../engine/story/recording/recording.ts';
@@ -41,7 +44,7 @@ export function turnPages(
   });
 }
 
-/** The longest parts give up rows until all fit on `SUMMARY_PAGES`. */
+/** A turn's summary, without its details. The longest parts give up rows until all fit on `SUMMARY_PAGES`. */
 function summaryOf(all: readonly TurnPart[], { columns, rows }: WindowSize): readonly Block[] {
   const parts = all.filter(({ isDetail }) => !isDetail).map((part) => blocksOf(part, columns));
   for (let most = Math.max(MIN_PART_ROWS, SUMMARY_PAGES * rows); ; most--) {
@@ -50,7 +53,7 @@ function summaryOf(all: readonly TurnPart[], { columns, rows }: WindowSize): rea
   }
 }
 
-/** A part in so many rows. Long facts are cut first, and then those in the middle go. */
+/** Shortens a part to `rows` rows. Long facts are cut first, and then the facts in the middle are left out. */
 function abridged(part: readonly Block[], rows: number, columns: number): readonly Block[] {
   const cut = (block: Block, most: number) =>
     block.length > most

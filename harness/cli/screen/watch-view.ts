@@ -1,3 +1,6 @@
+// The display of `npm start`. watching/watch.ts tells it what happens (tests begin, a failure is found, a key is
+// pressed), and it keeps what's on the screen: the result, the position in a recording, a page of text that covers
+// them, and messages in the footer. dashboard.ts does the layout.
 import { print } from '../../base/invocation.js';
 import type { Outcome } from '../../engine/guarantee/marking/judge.ts';
 import type { WindowSize } from '../../engine/story/window-size.ts';
@@ -21,6 +24,7 @@ export interface ShownResult extends Source {
   readonly bet: string | undefined;
 }
 
+/** How long a message stays in the footer: until the next save, for good, or as the status of the idle soak test. */
 type News = 'once' | 'lasting' | 'soak';
 
 /** What `npm start` shows while it watches: a window that's drawn anew, or with `--plain`, text that scrolls. */
@@ -31,14 +35,14 @@ export class WatchView {
   /** The text that covers the result, if any. */
   #pager: Pager | undefined;
   #footer: readonly string[] = [];
-  /** The latest sentence that stays until the next save, the one that stays for good, and the soak's. */
+  /** The latest message of each kind. */
   readonly #news = new Map<News, string>();
 
   get hasWindow(): boolean {
     return this.#window !== undefined;
   }
 
-  /** The tests begin. `why` is missing the first time. */
+  /** Clears the result when the tests begin. `why` says what started them again, and is missing the first time. */
   begin(exercise: Exercise, why?: string): void {
     if (why !== undefined) this.#news.delete('once');
     this.#news.delete('soak');
@@ -50,7 +54,10 @@ export class WatchView {
     else if (why !== undefined) print(`\n── ${why} ${'─'.repeat(43)}\n`);
   }
 
-  /** A failure, while the other guarantees are still being judged. A screen reader would read it twice. */
+  /**
+   * Shows a failure while other guarantees are still being judged, but only in a window: a screen reader would read it
+   * twice.
+   */
   early(focus: Outcome, source: Source): void {
     this.#shown = { focus, ...source };
     if (!focus.isLevel) this.#footer = ['The others are still running …'];
@@ -117,7 +124,7 @@ export class WatchView {
     return isAside;
   }
 
-  /** It comes when the compiler is done. */
+  /** Adds the attempt's type error, which arrives after the verdicts, when the compiler is done. */
   typeError(typeError: Source['typeError']): void {
     this.#shown = { ...this.#shown, typeError };
     if (typeError === undefined) return;

@@ -1,3 +1,5 @@
+// The keys of `npm start`: which ones an exercise has, the help page that lists them, and the footer that offers the
+// most useful ones for the current result. What a key does is in watch.ts.
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { ROOM_KEYS } from '../../apps/room/room-link.ts';

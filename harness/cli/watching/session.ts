@@ -1,3 +1,5 @@
+// What the loop of `npm start` (commands/start.ts) and the watching of one exercise (watch.ts) share: the session's
+// state, a test run that records progress, the list of exercises, and a way to run other commands.
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { environment } from '../../base/invocation.js';

@@ -1,3 +1,6 @@
+// The event loop of `npm start` for one exercise. It reacts to saved files, keys and a resized terminal. Each save
+// aborts the tests that are running, and starts them again. Results are shown as they arrive: the first failure, then
+// all verdicts, the type error, people's own tests, and, if all is green, a soak test with more seeds.
 import { invocation, print } from '../../base/invocation.js';
 import { ROOM_KEYS, type RoomKey } from '../../apps/room/room-link.ts';
 import type { Outcome } from '../../engine/guarantee/marking/judge.ts';
@@ -32,7 +35,7 @@ import { idleSoakOf, rechecked, soakedWhileIdle } from '../soaking.ts';
 import { commandsFor, footerOf, keysFor, keysPage } from './keys.ts';
 import { boardAt, launch, type WatchSession, test } from './session.ts';
 
-/** Why the watching of an exercise ends. If it's another exercise, that one was saved. */
+/** Why the watching of an exercise ends. An `Exercise` means that somebody has saved a file of that other exercise. */
 type End = 'green' | 'next' | 'update' | 'restart' | 'quit' | Exercise;
 
 /**
@@ -57,7 +60,7 @@ export function watch(exercise: Exercise, isAsked: boolean, session: WatchSessio
       const recording = await recordFailure(exercise, now.focus, { signal });
       if (!signal.aborted && judged?.focus === now.focus) show({ ...judged, recording });
     };
-    const again = async (why: 'saved' | 'again') => {
+    const runTests = async (why: 'saved' | 'again') => {
       // At once, so that people see that something happens.
       view.begin(exercise, ++runs > 1 ? `${why}, run ${runs} starts` : undefined);
       // A save in the middle of a run makes that one pointless.
@@ -95,7 +98,7 @@ export function watch(exercise: Exercise, isAsked: boolean, session: WatchSessio
       if (signal.aborted) return;
       if (movesOn && whole.verdict === 'holds') return leave('green');
       if (whole !== result) await showOwnTests(whole, judged);
-      if (whole.verdict === 'holds') await keepLooking(whole, signal);
+      if (whole.verdict === 'holds') await soakInBackground(whole, signal);
     };
     const watched = new Set([exercise.test]);
     /** Watches what the tests import from other folders, too. */
@@ -108,13 +111,13 @@ export function watch(exercise: Exercise, isAsked: boolean, session: WatchSessio
         watchers.push(watchFile(file, () => rerun('saved')));
       }
     };
-    /** A counterexample that somebody is reading stays on the screen. */
+    /** Adds the results of people's own tests. A counterexample that somebody is reading stays on the screen. */
     const showOwnTests = async (result: ExerciseResult, before: ShownResult) => {
       const focus = before.focus && isRed(before.focus) ? before.focus : focusOf(result.guarantees);
       rememberFailure([result], {}, focus);
       await (focus === before.focus ? show : showRecorded)({ ...before, result, focus });
     };
-    const keepLooking = async (green: ExerciseResult, signal: AbortSignal) => {
+    const soakInBackground = async (green: ExerciseResult, signal: AbortSignal) => {
       const { rounds } = idleSoakOf(exercise);
       view.say(LOOKING(rounds), 'soak');
       const options = { signal, isInBackground: true };
@@ -136,7 +139,7 @@ export function watch(exercise: Exercise, isAsked: boolean, session: WatchSessio
       const bet = (await nextBet(exercise))?.bet;
       if (view.hasWindow && judged?.bet !== undefined) show({ ...judged, bet });
     };
-    const rerun = (why: 'saved' | 'again') => void again(why).catch(reject);
+    const rerun = (why: 'saved' | 'again') => void runTests(why).catch(reject);
     // Below 80 columns, a story is told in sentences of that width.
     const resized = () => view.hasWindow && width() !== judgedWidth && rerun('again');
     const leave = (how: End) => {
@@ -184,7 +187,7 @@ export function watch(exercise: Exercise, isAsked: boolean, session: WatchSessio
       ];
     });
     const shared = [...indexedSharedFiles()];
-    // This process and its workers have loaded them.
+    // A change to the shared files needs a restart, because this process and its workers have loaded them.
     watchers.push(
       watchFile(
         exercise.test,
@@ -201,7 +204,7 @@ function failuresIn({ guarantees }: ExerciseResult): readonly Outcome[] {
   return guarantees.filter(({ verdict, shownBy }) => verdict !== 'holds' && shownBy === undefined);
 }
 
-/** Hints, replays and tokens are about that one from now on. */
+/** Moves the focus to the next failure, and stores it, so that hints, replays and tokens refer to that one. */
 function withNextFailure(judged: ShownResult): ShownResult {
   const all = failuresIn(judged.result);
   const focus = all[(all.indexOf(judged.focus as Outcome) + 1) % all.length];

@@ -1,3 +1,8 @@
+// Stops attendees' code that loops for ever, recurses without end or fills the memory, and names the line to blame.
+// attempt/instrument.ts inserts calls of `turn`, `call` and `grew` into that code, and these throw `Runaway` at a
+// limit. Most limits are counts, so that the verdict is the same on every machine. As a backstop, a `Meter` is sampled
+// for CPU time and memory. In this file, a "turn" is one iteration of a loop, a "step" is one execution of a handler,
+// and a "look" is one reading of the meter.
 import { excessIn } from './payloads.ts';
 import { culprit, inHandler, offer, running } from './running.ts';
 import { RuleBroken } from './rule-broken.ts';
@@ -30,7 +35,7 @@ export interface Meter {
   onSuspicion?(): void;
 }
 
-/** Called for each attempt. The loops of the one before are forgotten. */
+/** Sets the meter for the next attempt, and forgets the endless loops of the attempt before. */
 export function measureWith(newMeter: Meter | undefined): void {
   meter = newMeter;
   hitMachineLimit = false;
@@ -76,8 +81,8 @@ export function hasLooped(): boolean {
 }
 
 /**
- * Tells how many turns of loops and calls the handlers of the code under test have made from now on. That's the same on
- * every machine. So a very long run can end early for code that gets slower and slower.
+ * Returns a function that tells how many loop iterations and calls the code under test has made since this call. That
+ * count is the same on every machine, so a very long run can use it to end early for code that gets slower and slower.
  */
 export function effortFromNow(): () => number {
   const before = effort + turns + calls;
@@ -94,15 +99,18 @@ export function countLine(): void {
 }
 
 /**
- * Checks the number of a handler's sends or the like. They often stand in a helper, so from half the limit on, we look
- * for the loop that repeats them.
+ * Whether a handler has done something, such as sending, more than `most` times. The send is often in a helper
+ * function, so from half the limit on, we look for the loop that repeats it.
  */
 export function isTooMany(times: number, most: number): boolean {
   if (times > most / 2) seeksLoop = true;
   return times > most;
 }
 
-/** The place to blame once `isTooMany`. */
+/**
+ * The place to blame after `isTooMany` has returned true: the repeating loop if one was found, or else the current
+ * line.
+ */
 export function repeatingPlace(): ConstructorParameters<typeof Runaway>[1] {
   return slowLoop?.at ? { at: slowLoop.at } : 'here';
 }
@@ -122,7 +130,7 @@ interface Loop {
   readonly turns: number;
   readonly calls: number;
   readonly ms: number;
-  /** Its place, once it's slow. Finding a line takes time. */
+  /** The loop's file and line. They're only looked up once the loop is slow, because that takes time. */
   at?: string;
 }
 
@@ -179,7 +187,10 @@ function grew(value: unknown): void {
 
 // ── The meter ────────────────────────────────────────────────────────────────────────────────────
 
-/** Even a clock takes longer to read than most turns take. But turns that fill the memory do so early. */
+/**
+ * Whether to read the meter at the nth turn or call. Even a clock takes longer to read than most turns take, so most
+ * are skipped. Fewer are skipped at first, because turns that fill the memory do so early.
+ */
 function isTimeToLook(nth: number): boolean {
   return nth % (nth < 128 ? 4 : 32) === 0;
 }
@@ -238,9 +249,13 @@ function outOfMemory(who: string, place: ConstructorParameters<typeof Runaway>[1
 /** Far more than any honest code needs in one step. Code without an end gets here in a fraction of a second. */
 const MAX_TURNS = 1_000_000;
 const MAX_CALLS = 5_000_000;
-/** A limit is this much higher for what runs inside a loop than for that loop, whose line says more. */
+/**
+ * The factor by which a limit is higher for code inside a loop, so that the loop is stopped first: its line says more.
+ */
 const GRACE = 1.1;
-/** In one value. Exercises ask for about a thousand items, of up to 9,000 characters. */
+/**
+ * The largest size of one collection or string. Exercises ask for about a thousand items, of up to 9,000 characters.
+ */
 const MAX_ITEMS = 2_000_000;
 const MAX_CHARACTERS = 30_000_000;
 /** Lines of console.log at once. Each step allows a few more, so a long run may print in every handler. */
@@ -248,19 +263,23 @@ const MAX_LINES = 20_000;
 const LINES_PER_STEP = 50;
 /** The processor's time for one loop, from its first turn to its last. Honest ones take a few ms, clumsy ones some hundred. */
 const LOOP_MS = 3_000;
-/** The same for a loop that had to be stopped before. A dozen guarantees may run into it. */
+/**
+ * The CPU time for a loop that had to be stopped before. It's short, because a dozen guarantees may run into that loop.
+ */
 const LOOP_AGAIN_MS = 60;
 /** Before a step's first look, more time than this was probably the harness's, so it doesn't count. */
 const FIRST_PAUSE_MS = 50;
 /** If more time passes between two later looks, it may be the garbage collector's, so it doesn't count. */
 const LONGEST_PAUSE_MS = 400;
-/** Four workers that all get this far have used 2 s, and less than 1 GB. */
+/** When to call `onSuspicion`. Four workers that all get this far have used 2 s, and less than 1 GB. */
 const SUSPICIOUS_MS = 500;
 const SUSPICIOUS_BYTES = 60_000_000;
-/** Nothing fills more than some dozen MB in this time. */
+/** The shortest time between two looks. No code fills more than some dozen MB in this time. */
 const LOOK_MS = 10;
 const MB = 1_000_000;
-/** With garbage, Node itself and the command around it, both stay below 1 GB. */
+/**
+ * The memory limits of a run and of model checking. With garbage, Node itself and the command, both stay below 1 GB.
+ */
 const RUN_BYTES = 200 * MB;
 const SEARCH_BYTES = 500 * MB;
 /** Without this margin, code just below the limit would wait for the garbage collector at every look. */
@@ -269,7 +288,7 @@ const GARBAGE_BYTES = 80 * MB;
 const TRACE_SHARE = 0.25;
 const TOO_MANY_CALLS = () => `We stopped it after ${count(MAX_CALLS)} calls.`;
 const KEEPS_GROWING = 'Look for something that keeps growing.';
-/** Smaller values aren't suspects. Finding a line takes time. */
+/** The initial `largest`. Small values aren't suspects, because finding the line that made them takes time. */
 const NOTHING_LARGE = { size: 32, at: undefined };
 
 let meter: Meter | undefined;

@@ -1,3 +1,6 @@
+// The cache of the compiled harness, in `.kata/compiled/`. Each state of the sources gets a folder named after a
+// digest, so a command only has to check whether that folder exists. If it doesn't, compiler.js fills a new folder,
+// which is then renamed, so that commands that run at the same time never see half of one.
 import {
   existsSync,
   mkdirSync,
@@ -47,7 +50,10 @@ function sourcesIn(/** @type {string} */ root) {
   ).filter((name) => /\.(ts|js)$/.test(name) && !NOT_COMPILED.test(name));
 }
 
-/** Its name is a digest of all sources and of `root`, which the compiled files name. `root` ends in a separator. */
+/**
+ * The cache folder for the sources as they are. Its name is a digest of their names, sizes and modification times, and
+ * of `root`, which the compiled files mention. `root` ends in a separator.
+ */
 export function compiledFolder(/** @type {string} */ root) {
   const hash = createHash('sha256').update(root);
   for (const name of sourcesIn(root)) {
@@ -92,7 +98,9 @@ export function bundleOf(/** @type {string} */ command) {
 /** With these variables, the bundler gives memory back as it goes. That saves a quarter. */
 export const FRUGAL = { MIMALLOC_PURGE_DELAY: '0', MALLOC_ARENA_MAX: '1' };
 
-/** Keeps a few, because a command that started before a change still needs its own. */
+/**
+ * Removes old cache folders. The newest few stay, because a command that started before a change still needs its own.
+ */
 function removeOld() {
   const folders = readdirSync(CACHE)
     .map((name) => ({ name, ageMs: Date.now() - statSync(join(CACHE, name)).mtimeMs }))

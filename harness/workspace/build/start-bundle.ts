@@ -1,3 +1,6 @@
+// A launcher that makes child processes start faster. Its argument names one of the programs in programs.js. It loads
+// that program's bundle (see compiler.js) with V8's code cache, the machine code that an earlier process left behind,
+// and writes that cache if there's none. For a small exercise, that's a third of the time.
 import { existsSync, readFileSync } from 'node:fs';
 import { createRequire, Module } from 'node:module';
 import { dirname, join } from 'node:path';
@@ -23,7 +26,7 @@ const own = (require.cache[program] = new Module(program));
 
 if (cachedData === undefined || script.cachedDataRejected === true) {
   process.once('exit', keepMachineCode);
-  // One of a pool is killed in the end, too.
+  // A worker of a pool is killed in the end, so it never sees 'exit'. It emits this event after its last job.
   (process as NodeJS.EventEmitter).once('kata:warm', keepMachineCode);
   // A server only ends when it's killed. By now, it has run most of its code.
   if (name.startsWith('apps/live/')) setTimeout(keepMachineCode, 1_000).unref();

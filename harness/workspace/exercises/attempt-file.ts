@@ -1,3 +1,6 @@
+// Reads the file that an attendee edits, and explains what's wrong if it's unusable: missing, renamed, locked, saved in
+// the wrong format, or full of conflict markers. attempt/flaws.ts recognises damage in the text, and this file adds the
+// command that repairs it.
 import { readdirSync, readFileSync } from 'node:fs';
 import { basename, dirname, join, relative } from 'node:path';
 import { collisionsIn } from '../../attempt/collisions.ts';
@@ -17,7 +20,7 @@ export function attemptText(path: string): string {
   throw new UserError(read.sentence, read.next ?? ownCommand('npm test', path) ?? 'npm test');
 }
 
-/** The same for code that judges the file. @throws an error that fails each guarantee */
+/** Like `attemptText`, but for code that judges the file. @throws an error that fails each guarantee */
 export function attemptFile(path: string): string {
   const read = readAt(path);
   if (typeof read === 'string') return read;

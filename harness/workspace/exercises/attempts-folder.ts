@@ -1,3 +1,5 @@
+// Resolves `--from`, the option with which a command runs other code than that in this checkout's `exercises/`.
+// Whatever was typed becomes a "folder of attempts", which has the layout `NN-name/name.ts`.
 import {
   accessSync,
   constants,
@@ -21,12 +23,12 @@ import { workingDirectory, typedPath } from './typed-path.ts';
  *
  * @throws UserError if it isn't there, can't be read, or holds no exercise
  */
-export function attemptsFolder(from: string, standing: string): string {
-  const path = typedPath(from, standing);
+export function attemptsFolder(from: string, workingFolder: string): string {
+  const path = typedPath(from, workingFolder);
   if (path === undefined) {
     if (/^(\.[\\/])?solutions\b/.test(from)) needSolutions();
     const what = from.endsWith('.ts') ? 'file' : 'folder';
-    throw new UserError(`There is no ${what} ${resolve(standing, from)}.`, nextCommand());
+    throw new UserError(`There is no ${what} ${resolve(workingFolder, from)}.`, nextCommand());
   }
   const isFolder = statSync(path).isDirectory();
   for (const candidate of isFolder ? [join(path, 'exercises'), path] : []) {

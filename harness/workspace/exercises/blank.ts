@@ -1,3 +1,5 @@
+// Blank classes, for people who want to write an exercise from scratch. A blank class replaces the stub, and has the
+// messages and whatever the tests observe, but no numbered steps.
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { savedText } from '../../attempt/saved-text.ts';

@@ -1,3 +1,6 @@
+// Bundles an exercise's test file with rolldown, so that a worker or a browser can run its guarantees without vitest.
+// The attempt and the harness stay outside the bundle (test-imports.ts), so one bundle can judge any attempt.
+// compiled-tests.ts caches the result.
 import { basename, dirname, isAbsolute, join, relative, resolve, sep } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { rolldown } from 'rolldown';
@@ -34,7 +37,7 @@ export async function bundleTests(
   const build = await rolldown({
     input,
     platform: 'neutral',
-    // CommonJS has none, and a list of right answers may read other solutions.
+    // CommonJS has no `import.meta.url`, and a list of right answers may need it to read other solutions.
     transform: {
       define: { 'import.meta.url': JSON.stringify(pathToFileURL(input).href) },
       inject: VITEST_GLOBALS,

@@ -1,3 +1,6 @@
+// Lists the exercises by reading the folders in `exercises/`, and finds the one that somebody means by a number, a part
+// of a name, or a path. Outages (small exercises that reproduce a real incident) have the same type, `Exercise`, but
+// their folders have no number.
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve, sep } from 'node:path';
 import { UserError } from '../../base/user-error.js';
@@ -42,7 +45,7 @@ export function unfinished(): readonly Exercise[] {
   return folders().filter((each) => !isWhole(each));
 }
 
-/** An instructor may hand out the kata without them. */
+/** Whether this checkout has the solutions. An instructor may hand out the kata without them. */
 export function hasSolutions(): boolean {
   return existsSync(SOLUTIONS);
 }
@@ -71,6 +74,9 @@ function isNumbered(folder: string): boolean {
   return EXERCISE_FOLDER.test(basename(folder));
 }
 
+/**
+ * Whether a folder has enough to count as an exercise: its README's front matter, its tests, and a stub now or earlier.
+ */
 function isWhole(exercise: Exercise): boolean {
   const { test, stub, solution } = exercise;
   // A new exercise gets its stub last. An attendee may have deleted the stub of an old one.
@@ -126,7 +132,7 @@ export interface ExercisePath {
   readonly isOurs: boolean;
 }
 
-/** The place that was typed instead of an exercise's name, if it's one. */
+/** Reads `query` as a path into an exercise. Undefined if it fits an exercise's name, or is no such path. */
 export function placeNamed(query: string): ExercisePath | undefined {
   if (fitting(query).length > 0) return undefined;
   // Editors copy a path from the root of the checkout, wherever the terminal is.
@@ -188,7 +194,7 @@ function exerciseCalled(query: string): Exercise {
   throw new UserError(`'${query}' fits more than one exercise: ${list(matches)}.`, example(only));
 }
 
-/** Those with this number, or with this in their name. */
+/** The exercises that have this number, or this text in their name. */
 export function fitting(
   name: string,
   all: readonly Exercise[] = exercisesAndOutages(),
@@ -236,7 +242,10 @@ const AROUND_A_NAME =
 const FOLDER_AND_FILE = /^(.+)[\\/]\1$/;
 export const SOLUTIONS = join(ROOT, 'solutions');
 export const OUTAGES = 'exercises/outages';
-/** What several exercises judge by, and what editors and package managers leave behind. */
+/**
+ * Folders that aren't exercises: shared checks, the parent of the outages, and what editors and package managers leave
+ * behind.
+ */
 const NO_EXERCISE = /^(shared$|outages$|node_modules$|\.)/;
 export const EXERCISE_FOLDER = /^\d\d-/;
 

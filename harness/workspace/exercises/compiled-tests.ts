@@ -1,3 +1,6 @@
+// A cache on disk for compiled test files (see bundle-tests.ts), and for values that are derived from them. An entry is
+// valid while each file that it was made from has the same size and modification time. The entries lie inside the
+// compiled harness, so a change to the harness discards them, too.
 import { createHash } from 'node:crypto';
 import { mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';

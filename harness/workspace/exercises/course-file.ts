@@ -1,3 +1,6 @@
+// Parses `course.txt`, in which an instructor chooses exercises and their order. A line is either an exercise with its
+// settings, such as `05 minutes=90 weight=2 blank`, or `cap=50`. People type it by hand, so the parser tolerates other
+// punctuation, but refuses any word that it doesn't know.
 import { COURSE_FILE } from '../../base/hand-out.js';
 import { UserError } from '../../base/user-error.js';
 import { visible } from '../terminal/visible.ts';
@@ -48,7 +51,9 @@ export function readCourse(text: string, all: readonly Exercise[]): CourseFile {
   return { entries, cap };
 }
 
-/** Without its comment. A setting is one word, whether it's typed `weight=1.5` or `Weight: 1,5`. */
+/**
+ * The words of a line, without its comment. A setting is one word, whether it's typed `weight=1.5` or `Weight: 1,5`.
+ */
 function wordsIn(line: string): readonly string[] {
   const setting = line
     .replace(/#.*/, '')

@@ -1,3 +1,5 @@
+// Decides which exercises are taught, in which order and with which weights: those of the instructor's `course.txt` if
+// there is one, and otherwise the kata's own curriculum. The board, grading and hand-outs follow it.
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { environment } from '../../base/invocation.js';

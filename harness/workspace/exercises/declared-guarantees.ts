@@ -5,9 +5,10 @@ import { evaluate } from './load-attempt.ts';
 import type { Exercise } from './catalog.ts';
 
 /**
- * The guarantees as the test file states them. `code` has to be ours, such as the solution: it runs in this process,
- * and without the precautions of `testsOf`, which would freeze what others here still change. Without
- * it, each export is a stand-in.
+ * Loads an exercise's test file in this process, and returns its guarantees without judging them. The tests import
+ * `code` as their attempt. It has to be trusted, such as the solution, because it runs without the precautions of
+ * `testsOf`, which would freeze objects that other code in this process still changes. Without `code`, each export of
+ * the attempt is a stand-in.
  */
 export async function declaredGuarantees(
   exercise: Exercise,
@@ -21,7 +22,7 @@ export async function declaredGuarantees(
   return collect(async () => moduleOf(tests, evaluate)(exported));
 }
 
-/** While they load, tests extend the attempt's classes, and compute with its constants. */
+/** A stand-in for any export. While they load, tests extend the attempt's classes, and compute with its constants. */
 const ANYTHING: object = new Proxy(class {}, {
   get: (target, key) =>
     key === Symbol.toPrimitive ? () => 1 : (Reflect.get(target, key) ?? ANYTHING),

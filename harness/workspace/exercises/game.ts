@@ -9,7 +9,7 @@ export function hasGame(exercise: Exercise): boolean {
   return hasSolutions() && existsSync(fileOf(exercise));
 }
 
-/** What they can draw. */
+/** Loads an exercise's `checks/game.ts`, which says what players can put into a run. Undefined if there's none. */
 export function gameOf(exercise: Exercise): Promise<Game | undefined> {
   return loadData<Game>(exercise, fileOf(exercise));
 }

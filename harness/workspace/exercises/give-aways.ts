@@ -1,3 +1,5 @@
+// Warns an instructor if a hand-out gives an answer away, because one exercise's code contains a part of another's
+// solution. Like a plagiarism checker, it compares the short sequences of tokens that the files share.
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { numberOf } from './catalog.ts';

@@ -1,3 +1,7 @@
+// Provides an exercise's "good run", which shows the pattern at work, for example in `npm run trace -- --good`. It's
+// either the exercise's tour or a passing run of one guarantee, played with the solution. A tour may have "switches",
+// each of which takes one rule out of the solution, so that people can try to break it. A hand-out has no solutions, so
+// its good runs are recorded when it's made.
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { printError } from '../../base/invocation.js';

@@ -7,7 +7,7 @@ export interface GuaranteeRow {
   readonly id: string;
   readonly promise: string;
   readonly points: number;
-  /** Those that it needs: `1, 2`, `1–5` or `all`. */
+  /** The steps that have to be written before the guarantee can hold: `1, 2`, `1–5` or `all`. */
   readonly steps: string;
 }
 

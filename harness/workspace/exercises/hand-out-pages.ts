@@ -1,3 +1,5 @@
+// Rewrites the Markdown pages of a hand-out, the students' copy of the kata that hand-out.ts makes. That copy lacks the
+// solutions, the instructors' pages and perhaps some exercises, so its lists and links have to be adapted.
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { unescape } from 'node:querystring';
@@ -74,7 +76,10 @@ function withLivingLinks(handOut: string, page: string, text: string): string {
   return sorted.reduce((rest, [raw, words]) => rest.replaceAll(asWritten(raw), () => words), text);
 }
 
-/** The parser has normalized line ends, and has taken the indentation of lists and quotes away. */
+/**
+ * A pattern that finds a token's text in the page, although the parser has normalized line ends, and has taken the
+ * indentation of lists and quotes away.
+ */
 function asWritten(raw: string): RegExp {
   const literal = raw.trim().replaceAll(/[^\w\s]/g, '\\$&');
   return new RegExp(literal.replaceAll(/\s+/g, '[\\s>]+'), 'g');

@@ -1,3 +1,6 @@
+// A bundler plugin for test files. An assertion that can never fail, such as `expect(x)` without a matcher or a
+// fast-check property that's never run, would pass silently. The plugin finds such expressions by the shape of their
+// call chain, and rewrites them to throw an error that says what to write instead.
 import { join, resolve, sep } from 'node:path';
 import MagicString from 'magic-string';
 import type { PluginContext } from 'rolldown';

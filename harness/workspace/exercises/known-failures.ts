@@ -1,3 +1,5 @@
+// Reads an exercise's `told.json`, which records the message that each known mistake produces. `npm run hint` compares
+// an attendee's failure with these messages, to guess which mistake they've made.
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import type { Exercise } from './catalog.ts';

@@ -1,3 +1,5 @@
+// Loads an exercise's known mistakes, the edits in its `mistakes.ts` that each put one bug into the solution, and finds
+// one by the words that somebody types after `npm run mistake`.
 import { dirname, join } from 'node:path';
 import type { Mistake } from '../../engine/guarantee/under-test/mistakes.ts';
 import { UserError } from '../../base/user-error.js';

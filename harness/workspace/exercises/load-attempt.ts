@@ -1,3 +1,5 @@
+// Loads an attempt in Node. attempt/load.ts does the portable work of erasing types and adding guards. This file adds
+// reading from disk, evaluation with `node:vm`, and better messages for files that an editor or git has damaged.
 import { runInThisContext } from 'node:vm';
 import type MagicString from 'magic-string';
 import {
@@ -24,7 +26,7 @@ export function erase(code: string, path: string): Erased {
   return cached;
 }
 
-/** Undefined if it can't be read. */
+/** Reads an attempt, and erases its types. Undefined if it can't be read. */
 export function erasedFile(path: string): Erased | undefined {
   return tried(() => erase(attemptFile(path), path));
 }

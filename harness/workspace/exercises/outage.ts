@@ -1,3 +1,5 @@
+// Parses the README of an outage, a small exercise that reproduces a real incident. An outage has no solution file: its
+// lesson, and its right and wrong answers, stand in a fold of the README.
 import { readFileSync } from 'node:fs';
 import type { Edit } from '../../engine/guarantee/under-test/mistakes.ts';
 import type { Exercise } from './catalog.ts';
@@ -23,7 +25,7 @@ export interface OutageBrief {
   readonly wrong: string;
 }
 
-/** The edits in a part of it: each block has a line to replace, and the line that replaces it, if any. */
+/** The edits in a brief's `right` or `wrong`. Each `diff` block has a line to replace, and its replacement, if any. */
 export function diffsIn(part: string): readonly Edit[] {
   const blocks = part.matchAll(/^```diff\n- (.*)\n(?:\+ (.*)\n)?```$/gm);
   return [...blocks].map(([, from = '', to = '']) => [from, to]);

@@ -1,3 +1,5 @@
+// Finds the tests that people have written themselves next to an exercise. The given guarantees run in the harness's
+// own workers, but these "own tests" need vitest (see runner/own-tests.ts), so it's only started if there are any.
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join, relative, sep } from 'node:path';
 import { ROOT } from '../system/paths.js';

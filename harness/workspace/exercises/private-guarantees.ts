@@ -1,3 +1,5 @@
+// Lists and validates an instructor's private guarantees: extra tests in `solutions/<exercise>/private.test.ts`, which
+// count in a grade but which students never get. `part` is the exercise with that file in place of its tests.
 import { readFileSync } from 'node:fs';
 import { stripVTControlCharacters } from 'node:util';
 import { PRIVATE_FILE } from '../../base/private-file.js';
@@ -18,7 +20,7 @@ export async function privateGuarantees(exercise: Exercise): Promise<readonly Gu
   return (await listedGuarantees(part)).slice((await listedGuarantees(exercise)).length);
 }
 
-/** `what` continues a sentence about the file. */
+/** An error about the private test file. `what` continues a sentence that begins with the file's path. */
 export function privateError({ id }: Exercise, what: string): UserError {
   return new UserError(
     `solutions/${id}/${PRIVATE_FILE} ${what}`,
@@ -26,7 +28,10 @@ export function privateError({ id }: Exercise, what: string): UserError {
   );
 }
 
-/** The private file is compiled behind the public one, so its guarantees come last. */
+/**
+ * Says what's wrong with the private file, if anything. It's compiled behind the public one, so its guarantees come
+ * last.
+ */
 async function flawIn(part: Exercise, exercise: Exercise): Promise<string | undefined> {
   const { declaredGuarantees } = await import('./declared-guarantees.ts');
   const { classifyFailure } = await import('../../engine/guarantee/failure.ts');

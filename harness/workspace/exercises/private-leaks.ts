@@ -1,3 +1,5 @@
+// Keeps an instructor's private guarantees (`private.test.ts`) from reaching students. The commands that publish
+// something, such as a hand-out, a room or the slides, call these checks first.
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { basename, join, sep } from 'node:path';
 import { gitKnows, linesOf } from '../../base/git.js';
@@ -14,7 +16,7 @@ export function refuseLeaks(): void {
   refuse(files, files.filter(imports), 'run this again');
 }
 
-/** The same for the last commit, which a hand-out is made from. */
+/** Like `refuseLeaks`, but checks the last commit, which a hand-out is made from. */
 export function refuseCommittedLeaks(): void {
   const files = gitKnows(ROOT, 'ls-tree', '-rz', '--name-only', 'HEAD')?.split('\0') ?? [];
   const found = gitKnows(ROOT, 'grep', '-lE', IMPORT.source, 'HEAD', '--', 'exercises/*.ts');

@@ -15,7 +15,7 @@ export interface RightAnswer {
   readonly title: string;
   readonly path: string;
   readonly code: string;
-  /** What makes it of the solution, unless it's a whole file. */
+  /** The edits that turn the solution into this answer, unless the answer is a whole file. */
   readonly edit?: readonly Edit[];
 }
 

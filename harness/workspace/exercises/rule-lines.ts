@@ -1,4 +1,6 @@
-// The code that a won game shows. It has little context, because people still have to write the rest themselves.
+// In a tour's game, people break a solution from which one rule was removed. When they win, the page shows the lines
+// that implement that rule, and this file computes them as a short diff. The diff has little context, because people
+// still have to write the rest of the exercise themselves.
 import type { RuleLine } from '../../attempt/load-tour.ts';
 import { outlineOf } from '../../attempt/outline.ts';
 import { bestPairing } from '../../attempt/pairing.ts';

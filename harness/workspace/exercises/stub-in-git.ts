@@ -1,3 +1,5 @@
+// Recovers an exercise's original stub. Attendees edit that very file, so the original only exists in git's history.
+// `npm run reset`, `npm run diff` and hand-outs need it.
 import { existsSync, readFileSync } from 'node:fs';
 import { relative } from 'node:path';
 import { printError } from '../../base/invocation.js';

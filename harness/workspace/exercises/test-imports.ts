@@ -50,7 +50,7 @@ export function testImports({ file, stub, solution }: Exercise): Plugin {
 /** The index of `exercises/shared/`, and the files of that folder that it leads to. They're compiled with the harness. */
 export function indexedSharedFiles(): ReadonlySet<string> {
   const files = new Set([join(SHARED, 'index.ts')]);
-  // A set goes on to what was added meanwhile.
+  // Iterating over a Set also visits the entries that are added meanwhile, so this follows imports transitively.
   for (const file of files)
     for (const [, source = ''] of readFileSync(file, 'utf8').matchAll(/from ['"](\..*?)['"]/g)) {
       const path = fileAt(source, file);

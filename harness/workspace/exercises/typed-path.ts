@@ -1,3 +1,5 @@
+// Interprets the paths that people type on the command line, and formats paths for the commands that we suggest. Shells
+// mangle quotes and backslashes in different ways, so a path that doesn't exist as typed is searched for.
 import { existsSync, readdirSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { join, parse, relative, resolve } from 'node:path';
@@ -39,6 +41,7 @@ export function typedPath(typed: string, base: string): string | undefined {
   return walk(start, folded(path.slice(root.length)), !path.includes('/'));
 }
 
+/** Finds `rest`, which is in lower case, below `folder`. With `lacksSlashes`, a name may end anywhere in `rest`. */
 function walk(folder: string, rest: string, lacksSlashes: boolean): string | undefined {
   if (rest === '') return folder;
   if (rest.startsWith('/')) return walk(folder, rest.slice(1), lacksSlashes);

@@ -1,3 +1,6 @@
+// A rolldown plugin for bundle-tests.ts. People may add ordinary vitest tests (`it`, `describe`) to an exercise's test
+// file, but its guarantees are judged in workers that have no vitest. So the plugin removes those tests from the
+// bundle, and vitest runs them later from the original file.
 import MagicString from 'magic-string';
 import type { Plugin } from 'rolldown';
 import { childrenOf, type Node, visit } from '../../attempt/syntax.ts';
@@ -103,6 +106,7 @@ function declarersIn(program: Node): ReadonlySet<unknown> {
   return names;
 }
 
+/** The calls that declare vitest tests, and the `await`s, in a node but outside of its functions. */
 function ownParts(node: Node, names: ReadonlySet<unknown>): readonly Node[] {
   if (node.type.includes('Function')) return [];
   const isTest = node.type === 'CallExpression' && names.has(rootOf(node).name);

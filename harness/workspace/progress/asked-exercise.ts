@@ -13,7 +13,9 @@ export function askedExercise(query: string | undefined): Exercise {
   return asked ?? currentExercise() ?? (course().modules.at(-1) as Exercise);
 }
 
-/** The same for commands that look back: without a name it's the exercise that was tried last. */
+/**
+ * Like `askedExercise`, for commands that look back at finished work: the default is the exercise that was tried last.
+ */
 export function askedAttempt(query: string | undefined): Exercise {
   const isNamed = query !== undefined || impliedExercise() !== undefined;
   return (isNamed ? undefined : triedLast()) ?? askedExercise(query);

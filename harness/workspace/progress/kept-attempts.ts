@@ -1,3 +1,5 @@
+// The backups in `.kata/attempts`. Whenever a command replaces a file that somebody has edited, the old file goes into
+// a new numbered folder there, from which `npm run restore` can bring it back.
 import { lstatSync, mkdirSync, readdirSync, renameSync, rmdirSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import { type Exercise, numberOf } from '../exercises/catalog.ts';
@@ -50,7 +52,7 @@ export function discard({ path }: Pick<KeptFile, 'path'>): void {
     try {
       rmdirSync(folder);
     } catch {
-      // See above.
+      // The folder has other files, so it stays.
     }
   }
 }

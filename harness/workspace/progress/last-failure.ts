@@ -1,3 +1,6 @@
+// Stores the failure that was shown last, so that `replay`, `hint` and `trace` refer to the same one. Runs are
+// deterministic, so the guarantee, the seed and the generated values suffice to play it again. The same record,
+// compressed, is the token with which people share a failure.
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { deflateRawSync, inflateRawSync } from 'node:zlib';

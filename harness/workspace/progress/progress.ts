@@ -1,3 +1,4 @@
+// The attendee's progress, as it's kept in `.kata/`: which exercises are green, and which one they tried last.
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { type Exercise, exercises } from '../exercises/catalog.ts';

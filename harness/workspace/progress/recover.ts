@@ -1,3 +1,5 @@
+// Crash recovery for replace-attempts.ts. A command that replaces attempts works in `.kata/unfinished-<pid>`, so if
+// such a folder outlives its process, that command was killed halfway, and an exercise may lack its file.
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
@@ -23,7 +25,10 @@ export async function recover(): Promise<void> {
   }
 }
 
-/** It only fills gaps. The attendee may have edited the other files since, or have stopped it on purpose. */
+/**
+ * Puts missing files in place, and removes the killed command's folder. It doesn't finish that command, because the
+ * attendee may have edited the other files since, or have stopped it on purpose.
+ */
 async function clearUp(folder: string): Promise<void> {
   // Few commands get here, and the others shouldn't wait for these.
   const { close, fill, planIn, sortOut } = await import('./replace-attempts.ts');
@@ -52,7 +57,10 @@ function leftOver(): readonly { readonly path: string; readonly pid: number }[] 
   });
 }
 
-/** A command in another terminal has finished by then. Otherwise its id belongs to another program by now. */
+/**
+ * How long to wait for a folder's process. A command in another terminal has finished by then, so a process that still
+ * runs is another program with the same id.
+ */
 const TIMEOUT_MS = 5000;
 const PAUSE_MS = 20;
 const NOT_MOVED = 'Your work is still in exercises/.';

@@ -1,3 +1,5 @@
+// Replaces attendees' files for `reset`, `catch-up` and `restore`, without ever losing their work. The plan that it
+// writes first serves as a write-ahead log, from which recover.ts clears up if the command is killed.
 import { existsSync, linkSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { UserError } from '../../base/user-error.js';
@@ -78,7 +80,10 @@ function prepare(folder: string, plan: ReplacementPlan, toWrite: readonly Replac
   writeFileSync(join(folder, PLAN), JSON.stringify(plan), { flush: true });
 }
 
-/** Undefined if the plan is missing or cut off. Then the command had changed nothing yet, or had finished. */
+/**
+ * Reads a command's plan. Undefined if it's missing or cut off: then the command had changed nothing yet, or had
+ * finished.
+ */
 export function planIn(folder: string): ReplacementPlan | undefined {
   return tried(() => JSON.parse(readFileSync(join(folder, PLAN), 'utf8')) as ReplacementPlan);
 }

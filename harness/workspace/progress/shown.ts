@@ -1,3 +1,5 @@
+// Counts the hints and bets that somebody has seen in each exercise, so that the next command shows the next one.
+// `.kata/hints` has a line `<exercise> <guarantee or "bets"> <count>` for each counter.
 import type { Exercise } from '../exercises/catalog.ts';
 import { remember, remembered } from '../system/state-dir.ts';
 

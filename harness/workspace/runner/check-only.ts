@@ -4,7 +4,11 @@ import { numberOf } from '../exercises/catalog.ts';
 import { hasGame } from '../exercises/game.ts';
 import type { ExerciseResult } from './run.ts';
 
-/** @throws UserError if no exercise has a guarantee with this id. */
+/**
+ * Checks, after a run, that `--only` named a guarantee that exists.
+ *
+ * @throws UserError that lists the ids, if it didn't
+ */
 export async function checkOnly(only: string, results: readonly ExerciseResult[]): Promise<void> {
   if (results.some(({ guarantees }) => guarantees.length > 0)) return;
   const { exercise } = results[0] as ExerciseResult;

@@ -1,3 +1,7 @@
+// The worker's side of `--debug`. The failing run is played twice. The first time, we note which event of the trace
+// each call of the attempt belongs to. The second time, Node's inspector waits for a debugger, and stops it in the
+// calls that lead to the violation, while the diagram is printed row by row. A check may simulate other things before
+// the run that its story shows, and that last simulation is called the "world of the story" here.
 import { writeSync } from 'node:fs';
 import inspector from 'node:inspector';
 import { setTimeout } from 'node:timers/promises';
@@ -36,7 +40,7 @@ function stopIn({ play, trace, marks }: FailingRun, calls: Calls, port: number):
   const last = Math.max(...stopsAt);
   const inStory = calls.findIndex((entry) => entry !== undefined);
   const first = inStory < 0 ? last : inStory;
-  const tell = trace === undefined ? () => {} : teller(trace, marks);
+  const tell = trace === undefined ? () => {} : rowPrinter(trace, marks);
 
   let next = 0;
   onCall = () => {
@@ -106,7 +110,10 @@ function callBehind(entry: number, calls: Calls, trace: Trace | undefined): numb
 }
 
 /** Returns a function that shows rows of the story's diagram. An entry that has none becomes a sentence. */
-function teller(trace: Trace, marks: readonly number[]): (...entries: readonly number[]) => void {
+function rowPrinter(
+  trace: Trace,
+  marks: readonly number[],
+): (...entries: readonly number[]) => void {
   let { head, rows } = drawn(trace, { marks });
   if (isPlain() || width() < WIDTH) [head, rows] = [[], []];
   return (...entries) => {

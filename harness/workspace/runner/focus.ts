@@ -1,3 +1,4 @@
+// Chooses the "focus": the one failing guarantee whose story the screen shows, and which hints refer to.
 import type { Outcome } from '../../engine/guarantee/marking/judge.ts';
 import { eventsLeftOut } from '../../engine/story/fit.ts';
 import type { Verdict } from '../../engine/guarantee/verdict.ts';
@@ -27,5 +28,8 @@ export function isRed({ verdict }: Pick<Outcome, 'verdict'>): boolean {
   return verdict === 'violated' || verdict === 'error';
 }
 
-/** A drawn example has fewer, even with its elections. */
+/**
+ * A story counts as short if it leaves out at most this many events. A drawn example leaves out fewer, even with its
+ * elections.
+ */
 const MAX_LEFT_OUT = 60;

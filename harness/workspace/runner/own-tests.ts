@@ -1,3 +1,6 @@
+// Runs the tests that people have written themselves, in a child process with vitest (dev/own-tests/program.ts), and
+// turns the results into outcomes like those of guarantees. The child announces each test before it begins. So if a
+// test loops for ever, we know which one it was, kill the process, and run the others in a new one.
 import { type ChildProcess, fork } from 'node:child_process';
 import { basename, resolve } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
@@ -70,7 +73,7 @@ export interface OwnOptions extends Pick<JudgeOptions, 'seed' | 'trace' | 'runs'
 
 /**
  * Runs people's own tests in vitest, and with them each guarantee that the given tests lack. None has points. A
- * stranger's code meets none, because vitest has no sandbox. The `remarks` say what didn't run.
+ * stranger's code isn't tested, because vitest has no sandbox. The `remarks` say what didn't run.
  */
 export async function runOwnTests(
   exercise: Exercise,

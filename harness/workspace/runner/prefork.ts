@@ -1,3 +1,6 @@
+// Starts the child processes that run an attendee's code, keeps idle ones for the next task, and kills them all when
+// the command ends. Node takes a tenth of a second to start. This file imports little, so that those processes can
+// start ("prefork") while a command is still loading itself.
 import { type ChildProcess, fork } from 'node:child_process';
 import type { Socket } from 'node:net';
 import { availableParallelism } from 'node:os';

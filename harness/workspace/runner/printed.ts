@@ -1,3 +1,5 @@
+// Captures what an attempt prints with `console.log` while a worker judges it. A search tries hundreds of cases, so
+// only the last lines of the case that's shown are kept.
 import { formatWithOptions } from 'node:util';
 import type { Guarantee } from '../../engine/guarantee/guarantee.ts';
 import {

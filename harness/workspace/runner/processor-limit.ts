@@ -33,8 +33,12 @@ export function processorLimit(
   return () => clearInterval(timer);
 }
 
+/** How often the CPU time is sampled within `limitMs` of real time. */
 const LOOKS = 10;
-/** In a row. Timers don't catch up, so a laptop's sleep or Ctrl-Z costs only one. */
+/**
+ * After so many looks in a row without any CPU time, a process counts as stalled. Timers don't catch up, so a laptop's
+ * sleep or Ctrl-Z costs only one look.
+ */
 const MAX_IDLE_LOOKS = 4;
 /** The part of a core that a process is taken to get if the system doesn't tell. */
 const ASSUMED_SHARE = 1 / 8;

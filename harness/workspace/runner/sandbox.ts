@@ -35,7 +35,7 @@ export async function sandboxes(): Promise<readonly Sandbox[]> {
     join(ROOT, 'package.json'),
   ];
   const isStable = process.allowedNodeEnvironmentFlags.has('--permission');
-  const belt = [
+  const permissions = [
     isStable ? '--permission' : '--experimental-permission',
     '--no-warnings',
     ...readable.map((path) => `--allow-fs-read=${path}`),
@@ -44,7 +44,7 @@ export async function sandboxes(): Promise<readonly Sandbox[]> {
   const node = process.execPath;
   const start = ([execPath = '', ...args]: readonly string[], sentences: string): Sandbox => ({
     execPath,
-    execArgv: [...args, ...belt],
+    execArgv: [...args, ...permissions],
     env: { PATH, SystemRoot },
     sentences,
   });

@@ -1,3 +1,6 @@
+// Supervises one worker process (judge-worker.ts) that judges guarantees one after the other. It checks each message
+// and their order, limits the CPU time between them, and reports how far the worker got and why it ended. That's slower
+// than the pool, but it can tell which guarantee hangs or crashes.
 import type { ChildProcess } from 'node:child_process';
 import { invocation, printError } from '../../base/invocation.js';
 import { checkedMessage } from './check-message.ts';
@@ -129,7 +132,9 @@ function nameOf(said: WorkerMessage): string {
   return 'id' in said ? `${said.kind} ${said.id}` : said.kind;
 }
 
-/** Returns the listener, which also kills it at once. */
+/**
+ * Kills the child when `signal` aborts. Returns the listener, which the caller can also call to kill the child at once.
+ */
 function killedOnAbort(child: ChildProcess, signal: AbortSignal): () => void {
   const stop = () => child.kill('SIGKILL');
   signal.addEventListener('abort', stop);
@@ -143,7 +148,7 @@ process.once('SIGINT', () => {
 });
 process.once('SIGTERM', () => process.exit(143));
 
-/** For one guarantee. A new process helps if one was suspended. */
+/** How many processes may stall on one guarantee before we give up. A new process helps if one was suspended. */
 const MAX_TRIES = 3;
 /** The time that a debugger has to get the last lines, and to disconnect. */
 const FAREWELL_MS = 500;

@@ -1,3 +1,6 @@
+// The fast way to judge an exercise: several worker processes (judge-worker.ts) take jobs from one queue. A job is a
+// whole guarantee, or one of the small systems that a model-checked guarantee explores. The pool gives up on anything
+// unusual, and judge-in-workers.ts then falls back on a single worker.
 import type { ChildProcess } from 'node:child_process';
 import type { Outcome } from '../../engine/guarantee/marking/judge.ts';
 import type { SearchedSystem } from '../../engine/guarantee/searching/search.ts';
@@ -33,17 +36,17 @@ export async function judgeInPool(
   timeoutMs: number,
   { first, onJudged, signal, size = poolSize() }: PoolOptions,
 ): Promise<readonly Outcome[] | undefined> {
-  const walls = task.isForeign ? await sandbox() : undefined;
-  const take = () => takeWorker(true, walls);
+  const workerSandbox = task.isForeign ? await sandbox() : undefined;
+  const take = () => takeWorker(true, workerSandbox);
   const children = new Set(await Promise.all(Array.from({ length: size }, take)));
-  let plan: Plan | undefined;
+  let queue: JobQueue | undefined;
   const idle = new Set<ChildProcess>();
   const jobs = new Map<ChildProcess, PoolJob>();
   const dismiss = (child: ChildProcess, isClean: boolean) => {
     for (const each of [children, idle, jobs]) each.delete(child);
     child.removeAllListeners('message').removeAllListeners('exit');
     for (const stream of [child.stdout, child.stderr]) stream?.removeAllListeners('data');
-    if (isClean && walls === undefined) keepPreforked(child);
+    if (isClean && workerSandbox === undefined) keepPreforked(child);
     else child.kill('SIGKILL');
   };
   const loans: Promise<void>[] = [];
@@ -59,20 +62,20 @@ export async function judgeInPool(
         return giveUp();
       }
       timeout.refresh();
-      if (said.kind === 'loaded') plan ??= new Plan(task.guarantees, said.systems, first);
-      if (said.kind === 'searched') plan?.searched(said.id, said.system, said.searched);
-      if (said.kind === 'judged') plan?.outcomes.set(said.outcome.id, said.outcome);
+      if (said.kind === 'loaded') queue ??= new JobQueue(task.guarantees, said.systems, first);
+      if (said.kind === 'searched') queue?.searched(said.id, said.system, said.searched);
+      if (said.kind === 'judged') queue?.outcomes.set(said.outcome.id, said.outcome);
       const urgent = said.kind === 'judged' ? onJudged?.(said.outcome) : undefined;
       if (urgent) loans.push(lend(child, urgent));
       else idle.add(child);
       for (const each of idle) {
-        const job = plan?.next();
+        const job = queue?.next();
         if (job === undefined) break;
         idle.delete(each);
         jobs.set(each, job);
         each.send(job, () => {});
       }
-      const all = plan?.all();
+      const all = queue?.all();
       // What the last job printed is on its way, and comes before this.
       if (all !== undefined) setImmediate(resolve, all);
     };
@@ -85,7 +88,7 @@ export async function judgeInPool(
     const lend = async (child: ChildProcess, until: Promise<void>) => {
       dismiss(child, true);
       await until;
-      if (isOver || !plan?.hasJobs()) return;
+      if (isOver || !queue?.hasJobs()) return;
       const next = await take();
       if (isOver) dismiss(next, true);
       else enlist(next);
@@ -114,7 +117,7 @@ function answers(said: WorkerMessage, job: PoolJob | undefined): boolean {
 }
 
 /** The queue of jobs for one exercise, and their results. */
-class Plan {
+class JobQueue {
   readonly outcomes = new Map<string, Outcome>();
   readonly #ids: readonly string[];
   readonly #jobs: PoolJob[];

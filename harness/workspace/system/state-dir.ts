@@ -1,3 +1,5 @@
+// Reads and writes the small files in `.kata/` with which commands remember things, such as progress. Errors are
+// ignored, because the kata has to work in a read-only checkout, too.
 import { mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { environment } from '../../base/invocation.js';
@@ -11,7 +13,7 @@ export function remembered(name: string): string | undefined {
   return tried(() => readFileSync(join(STATE_DIR, name), 'utf8'));
 }
 
-/** The same as JSON. Undefined if it's damaged. */
+/** The parsed contents of a JSON file in `.kata`. Undefined if it's missing or damaged. */
 export function rememberedJson<Value>(name: string): Value | undefined {
   return tried(() => JSON.parse(remembered(name) ?? '') as Value);
 }
@@ -37,6 +39,6 @@ function change(how: () => void): void {
   try {
     how();
   } catch {
-    // See above.
+    // The checkout may be read-only, or the disk full. Then nothing is remembered.
   }
 }

@@ -1,3 +1,6 @@
+// Adapts the output to what a terminal can show. `--plain` is for screen readers and simple terminals: it asks for
+// ASCII, and for sentences instead of pictures. The translation to ASCII wraps stdout and stderr, so other code can
+// print Unicode freely.
 import { environment, invocation } from '../../base/invocation.js';
 import { withQuotedDashes } from './quoted.ts';
 
@@ -33,7 +36,9 @@ export function showsMore(): boolean {
   return !isPlain() && (!invocation().stdout.isTTY || showsUnicode());
 }
 
-/** Without a locale it does: containers often have none, and modern terminals. */
+/**
+ * Whether the locale allows Unicode. No locale counts as yes, because containers often have none, but modern terminals.
+ */
 function showsUnicode(): boolean {
   const { LC_ALL, LC_CTYPE, LANG } = environment();
   const locale = LC_ALL || LC_CTYPE || LANG || 'UTF-8';
@@ -52,7 +57,7 @@ function asciiAroundPaths(text: string): string {
   return parts.map((part, i) => (i % 2 === 0 ? ascii(part) : part)).join('');
 }
 
-/** The same in ASCII. A picture keeps its columns. */
+/** Translates a text to ASCII. Each character of a diagram becomes exactly one, so that its columns stay aligned. */
 export function ascii(text: string): string {
   return text.replaceAll(/[^\0-\x7f]/gu, (character) => {
     const known = ASCII[character];

@@ -1,8 +1,8 @@
 import { invocation } from '../../base/invocation.js';
 
 /**
- * Lines that stay, as in any log, and below them a few that are drawn again in place. Nothing is cleared, so
- * nothing flickers, and you can scroll back to what was said.
+ * A scrolling log with a status area below it. `say` queues a line for the log, and `draw` prints the queued lines and
+ * redraws the status area in place. The screen is never cleared, so nothing flickers, and people can scroll back.
  */
 export class Scoreboard {
   readonly #out = invocation().stdout;
@@ -26,14 +26,17 @@ export class Scoreboard {
     this.#drawn = lines;
   }
 
-  /** Takes the lower part away. */
+  /** Erases the status area. */
   end(): void {
     this.#out.off('resize', this.#resized);
     this.#out.write(`\r${up(this.#drawn.length - 1)}\x1b[J`);
     this.#drawn = [];
   }
 
-  /** Another width has broken lines anew, and nobody knows where they are. So it begins again below. */
+  /**
+   * After a resize, the terminal has wrapped the old lines anew, so their position is unknown. Drawing begins again
+   * below.
+   */
   #afresh(): void {
     this.#out.write('\n');
     this.#drawn = [];

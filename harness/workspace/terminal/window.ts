@@ -26,7 +26,7 @@ export class Window {
     if (!this.isOpen) {
       print(OPEN);
       invocation().stdout.on('resize', this.#redraw);
-      // Before those that say goodbye.
+      // Close before other listeners print their last message, which would vanish with the alternate screen.
       for (const event of ENDS) (process as NodeJS.EventEmitter).prependListener(event, this.close);
     }
     this.#draw = draw;
