@@ -49,7 +49,9 @@ test.each(['harness', 'harness/web'])('tsc -p %s accepts none of it', (project) 
 // Both packages have a `tsc`. A fresh install links that of TypeScript 7, and one that only adds or upgrades
 // TypeScript 6 links that of 6. `npm run verify` calls 7 by its path.
 test('`npx tsc -p harness` also passes where npm has linked TypeScript 6', () => {
-  const tsc = ['node_modules/typescript-service/bin/tsc', '-p', 'harness'];
+  // TypeScript 6 takes a minute or two for everything, so a later run only checks what has changed.
+  const incremental = ['--incremental', '--tsBuildInfoFile', '.kata/types-6.json'];
+  const tsc = ['node_modules/typescript-service/bin/tsc', '-p', 'harness', ...incremental];
   expect(spawnSync(process.execPath, tsc, { cwd: ROOT, encoding: 'utf8' })).toMatchObject({
     stdout: '',
     status: 0,
