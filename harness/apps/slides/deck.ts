@@ -38,7 +38,7 @@ export function deck(text: string): Deck {
   return { title: titleOf(slides[0]?.text ?? ''), slides, markdown };
 }
 
-/** The minutes with which a slide's notes begin: `Minutes 5–45.` An instructor's may have no end. */
+/** The minutes with which a slide's notes begin: `Minutes 5–45.` In an instructor's deck, the end may be missing. */
 export function spanOf(
   timed: Slide | undefined,
 ): { readonly from: number; readonly to: number | undefined } | undefined {

@@ -64,7 +64,8 @@ export class LongTimers {
     for (let at = 0; at < trace.length; at++)
       if (trace.codeAt(at) === CODES.timeout)
         reached.add(kindOf(ids[trace.whereAt(at)], trace.numberAt(trace.causeAt(at))));
-    // A timer that was set late in the run may be one that each heartbeat postpones. No longer run would reach that.
+    // Timers that were set in the run's second half don't count. Heartbeats may keep resetting them, and then even
+    // a longer run wouldn't see them run out.
     const waiting = runningTimers(world).filter(
       ({ ms, dueMs }) => dueMs - ms <= Math.max(nowMs, this.#durationMs) / 2,
     );

@@ -1,5 +1,10 @@
 // The two pictures of a slide's scene in which time runs from left to right: lifelines for a scene without servers, and
 // a chart of whose turn it was. stage.ts chooses one of them in place of the usual two rows.
+//
+// A scene pauses at `stop`s (storyboard.ts), and `isThere` says that the animation has reached the current one. `had`
+// lists the values that a person has held, each with its index in the trace. A stop with an `order` compares the latest
+// values of the people in `stop.on`, which then get the look `taken`. A "turn" is here a stretch of time in which one
+// process is active, such as a proposer's attempt, and has nothing to do with the turns of a generated run.
 import { escape } from '../../engine/text/escape.ts';
 import { type Retelling, turnsUntil } from './storyboard.ts';
 import { shapeOf, token } from './tokens.ts';
@@ -13,11 +18,11 @@ export function lifelines(view: StageView): string {
   // A reply (✓) moves all later values to the right, so that the wait before it is wide enough to see.
   const replies = had.filter(({ value }) => value === '✓').map(({ index }) => index);
   const x = (index: number) => {
-    const waits = replies.filter((reply) => reply <= index).length;
-    return LIFE.left + 2 * LIFE.radius + LIFE.step * (columns.indexOf(index) + 0.6 * waits);
+    const earlierReplies = replies.filter((reply) => reply <= index).length;
+    return LIFE.left + 2 * LIFE.radius + LIFE.step * (columns.indexOf(index) + 0.6 * earlierReplies);
   };
   const y = (id: string) => (LIFE.height * (cast.people.indexOf(id) + 0.5)) / cast.people.length;
-  const letters = flights.map(({ from, to, sent, end }) => {
+  const messages = flights.map(({ from, to, sent, end }) => {
     const written = had.findLast(({ id, index }) => id === from && index < sent.index);
     const read = had.find(({ id, index }) => id === to && end !== undefined && index > end.index);
     if (written === undefined || read === undefined) return '';
@@ -41,7 +46,7 @@ export function lifelines(view: StageView): string {
       (id) =>
         `<path class="life" d="M${LIFE.left} ${y(id)}H${WIDTH}"/><text y="${y(id) + 11}">${id}</text><text class="label" x="${LIFE.left / 2 - 16}" y="${y(id) + 50}">${cast.labels?.[id] ?? ''}</text>`,
     ),
-    ...letters,
+    ...messages,
     ...waits,
     ...had.map(({ id, value, index }) => {
       const look = isThere && compared.includes(index) ? 'taken' : '';

@@ -1,3 +1,6 @@
+// Finds out which lines of an attempt ran in a counterexample, and with which values, so that a screen can show the
+// suspect code below the story. That's a *recording*. To get one, a worker replays the failing run with a copy of the
+// attempt that has *probes*, which are calls that report each function and statement as it runs (attempt/probes.ts).
 import { recordingIn, replayOf } from '../../engine/guarantee/marking/judge.ts';
 import type { Recording } from '../../engine/story/recording/recording.ts';
 import type { Exercise } from '../exercises/catalog.ts';
@@ -13,8 +16,8 @@ import type { RunOptions } from './run.ts';
 import { readForWorker } from './read-for-worker.ts';
 
 /**
- * Plays a counterexample once more, with probes in the attempt. That's a task of its own, after the verdict, so
- * whatever goes wrong in it only costs the recording.
+ * The recording of an outcome's counterexample. Undefined if it has none, or if the replay went differently. The replay
+ * is a task of its own, after the verdict, so whatever goes wrong in it only costs the recording.
  */
 export async function record(
   exercise: Exercise,
@@ -37,10 +40,12 @@ export async function record(
     tests,
     ...readForWorker(exercise, from),
     guarantees: listed.filter((each) => each.id === id),
+    // `given` makes the worker add the probes. The stub tells it which code people were given, and which they wrote.
     given: { stub, steps: exercise.steps.flat(), isProject: isProject(exercise) },
     options: { ...options, skipsTodo: true, reportFormat: { plain: isPlain(), width: width() } },
   };
-  // The pool's processes are warm, and stay for the next save.
+  // The pool's workers are warm, and stay for the next save. Other people's code needs a sandbox, and one's own test
+  // files shouldn't run in a worker that's used again, so both get a new process.
   const pool = task.isForeign || ownFile ? undefined : { signal, size: 1 };
   const { outcomes } = await judgedOnce(task, TIMEOUT_MS, () =>
     judgeInWorkers(task, { limitMs: TIMEOUT_MS, pool, signal }),

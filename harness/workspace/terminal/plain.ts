@@ -37,7 +37,8 @@ export function showsMore(): boolean {
 }
 
 /**
- * Whether the locale allows Unicode. No locale counts as yes, because containers often have none, but modern terminals.
+ * Whether the locale allows Unicode. An unset locale counts as yes, because containers often set none, although their
+ * terminals are modern.
  */
 function showsUnicode(): boolean {
   const { LC_ALL, LC_CTYPE, LANG } = environment();
