@@ -41,7 +41,7 @@ export async function withBrowser(): Promise<
       await page.evaluate(`tests = ${JSON.stringify(tests)}`);
       latest = { exercise, hash: testsHash(tests) };
     }
-    // A search is done again, so that its states are counted.
+    // Model checking is repeated in full, to compare the numbers of states. A failed generated run is only replayed.
     const again = outcomes.map(({ id, failing }) => [
       id,
       {

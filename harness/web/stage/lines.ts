@@ -19,7 +19,9 @@ export function lifelines(view: StageView): string {
   const replies = had.filter(({ value }) => value === '✓').map(({ index }) => index);
   const x = (index: number) => {
     const earlierReplies = replies.filter((reply) => reply <= index).length;
-    return LIFE.left + 2 * LIFE.radius + LIFE.step * (columns.indexOf(index) + 0.6 * earlierReplies);
+    return (
+      LIFE.left + 2 * LIFE.radius + LIFE.step * (columns.indexOf(index) + 0.6 * earlierReplies)
+    );
   };
   const y = (id: string) => (LIFE.height * (cast.people.indexOf(id) + 0.5)) / cast.people.length;
   const messages = flights.map(({ from, to, sent, end }) => {

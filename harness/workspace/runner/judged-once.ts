@@ -35,7 +35,8 @@ export async function judgedOnce(
   const hash = hashOf({
     engine: await engineHash(),
     tests: testsHash(tests),
-    // An archive is unpacked into another folder each time. Only the advice for one's own files depends on their folder.
+    // Other people's folders don't count, because an archive is unpacked into a new one each time. One's own folder
+    // does, because a story only advises `npm run reset` for a file in exercises/.
     attempt: { source, isForeign, path: isForeign ? basename(path) : path },
     guarantees,
     given,

@@ -46,9 +46,9 @@ test("a store that can't be written has no verdicts, and throws nothing", () => 
   expect(readVerdict(A)).toBeUndefined();
 });
 
-test('KATA_VERDICTS=off neither reads nor writes', () => {
+test.for(['off', 'OFF'])('KATA_VERDICTS=%s neither reads nor writes', (off) => {
   storeVerdict(A, 'holds');
-  vi.stubEnv('KATA_VERDICTS', 'off');
+  vi.stubEnv('KATA_VERDICTS', off);
   storeVerdict(A, 'violated');
   expect(readVerdict(A)).toBeUndefined();
   vi.stubEnv('KATA_VERDICTS', store);

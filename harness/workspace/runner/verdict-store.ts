@@ -60,7 +60,7 @@ interface StoreEntry<Value> {
 /** The store's folder, which the variable `KATA_VERDICTS` can name. Undefined if that says `off`. */
 export function storeFolder(): string | undefined {
   const asked = environment()['KATA_VERDICTS'];
-  if (asked === 'off') return undefined;
+  if (asked?.toLowerCase() === 'off') return undefined;
   return asked ? resolve(ROOT, asked) : DEFAULT_FOLDER;
 }
 

@@ -31,7 +31,7 @@ let drawn: Outcome['picture'] | ManualRun;
 export function showRun(state: State, pane: Pane): void {
   const { picture, chart, story = '' } = (pane === 'run' ? shownOutcome(state) : undefined) ?? {};
   const shown = pane === 'play' ? playOf(state) : picture;
-  showAround(state, pane, shown !== undefined);
+  showControls(state, pane, shown !== undefined);
   element('words').hidden = picture === undefined && chart === undefined;
   const { scorecard } = shownAchievement(state) ?? {};
   fill('scorecard', scorecard ? new Html(scorecardHtml(scorecard)) : '');
@@ -55,15 +55,17 @@ function showChart(chart: Outcome['chart']): void {
 }
 
 /** Shows the buttons around the picture. An outage has its story below the run, and its lesson once it's prevented. */
-function showAround(state: State, pane: Pane, hasRun: boolean): void {
+function showControls(state: State, pane: Pane, hasRun: boolean): void {
   const {
     exercise: { outage },
     isCodeWanted,
   } = state;
-  const isPlayable =
+  // "What if…?" lets people choose the events themselves (a `ManualRun`). It takes over the run in the picture if that
+  // can be replayed, and otherwise starts a new one.
+  const canStartManualRun =
     exploredOutcome(state)?.verdict === 'holds' || state.counterexample !== undefined;
   const canTakeOver = hasRun && playOf(state) !== undefined;
-  element('whatif').hidden = !canTakeOver && !(isPlayable && (hasRun || pane === 'green'));
+  element('whatif').hidden = !canTakeOver && !(canStartManualRun && (hasRun || pane === 'green'));
   element('whatif').title =
     `Choose the events yourself${canTakeOver ? ', from this moment on' : ''}`;
   element('to-verdict').hidden =
@@ -97,7 +99,8 @@ export function isNarrow(): boolean {
 export function showCluster(state: State): void {
   if (run.picture === undefined || drawn === undefined) return;
   const [{ data, cursor }, { sentence }, play] = [run.picture, drawn, playOf(state)];
-  // While somebody types, the state is ahead of the picture.
+  // After an edit, the state may already have a newer run than the one that's drawn. Only if they're the same can the
+  // cursor be moved on to the end of its move, so that the cluster shows the whole effect of that move.
   const isDrawn = drawn === (drawn instanceof ManualRun ? play : shownOutcome(state)?.picture);
   cluster.show(data, play && isDrawn ? play.spanAt(cursor)[1] : cursor, { sentence });
 }
