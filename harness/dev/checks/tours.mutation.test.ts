@@ -7,6 +7,7 @@ import { unwrittenStub } from '../../workspace/exercises/stub-in-git.ts';
 import { withMistake } from '../../workspace/runner/run-mistake.ts';
 import { ourExercises } from './asked.ts';
 import { tourWith } from './guarantees-of.ts';
+import { examineOnce } from './judge-once.ts';
 
 describe.for(ourExercises.filter(tourFile))('the tour of $id', (exercise) => {
   test('plays to its end with each right answer', async () => {
@@ -23,9 +24,12 @@ describe.for(ourExercises.filter(tourFile))('the tour of $id', (exercise) => {
   });
 
   test('says what it was waiting for with a known mistake, and its script never throws', async () => {
-    const troubles = [];
-    for (const mistake of await knownMistakes(exercise))
-      troubles.push((await tourWith(exercise, withMistake(exercise, mistake))).trouble ?? '');
+    const codes = (await knownMistakes(exercise)).map((each) => withMistake(exercise, each));
+    const troubles = await examineOnce(exercise, ['tour', codes], async () => {
+      const all = [];
+      for (const code of codes) all.push((await tourWith(exercise, code)).trouble ?? '');
+      return all;
+    });
     expect(troubles).toContainEqual(expect.stringContaining('was waiting for'));
     expect(troubles.filter((trouble) => trouble.startsWith('The check threw'))).toEqual([]);
   });
