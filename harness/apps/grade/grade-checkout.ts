@@ -130,7 +130,8 @@ export async function gradeCheckouts(
  */
 async function warmUp(exercise: Exercise): Promise<void> {
   await cachedWithTests(exercise, `warm-${process.versions.v8}`, async () => {
-    await run([exercise], { from: hasSolutions() ? SOLUTIONS : undefined, isOneOfMany: true });
+    const from = hasSolutions() ? SOLUTIONS : undefined;
+    await run([exercise], { from, isOneOfMany: true, skipsStore: true });
   });
 }
 

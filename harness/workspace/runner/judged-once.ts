@@ -28,8 +28,6 @@ export async function judgedOnce(
   limitMs: number,
   judge: () => Promise<Judgement>,
 ): Promise<Judgement> {
-  // A debugger needs a process to stop in.
-  if (task.debugPort !== undefined) return judge();
   const { tests, source, isForeign, guarantees, given, options } = task;
   const path = shownPath(task.attempt);
   const hash = hashOf({
@@ -40,9 +38,7 @@ export async function judgedOnce(
     attempt: { source, isForeign, path: isForeign ? basename(path) : path },
     guarantees,
     given,
-    options: Object.entries(options)
-      .filter(([, value]) => value !== undefined)
-      .toSorted(([a], [b]) => (a < b ? -1 : 1)),
+    options,
     limitMs,
   });
   const stored = readVerdict<{ path: string; judgement: Judgement }>(hash);

@@ -19,10 +19,13 @@ test('a verdict comes back whole, also with what JSON would lose', () => {
   expect(readVerdict(B)).toBeUndefined();
 });
 
-test('numbers that JSON confuses have different hashes, and what it drops is refused', () => {
-  const values = [null, Infinity, -Infinity, Number.NaN, 0, -0, 0n, '0'];
-  expect(new Set(values.map((value) => hashOf({ value }))).size).toBe(values.length);
-  expect(() => hashOf({ onFailure() {} })).toThrow('plain data');
+test('values that JSON confuses have different hashes, and a function is refused', () => {
+  const date = new Date(0);
+  const numbers = [null, undefined, Infinity, -Infinity, Number.NaN, 0, -0, 0n];
+  const values = [...numbers, {}, new Set([1]), new Set([2]), new Map(), date, date.toJSON()];
+  expect(new Set(values.map((value) => hashOf([value]))).size).toBe(values.length);
+  expect(hashOf({ seed: 1, runs: undefined })).toBe(hashOf({ seed: 1 }));
+  expect(() => hashOf({ onFailure() {} })).toThrow('could not be cloned');
 });
 
 test.for<[string, (bytes: Buffer) => Buffer]>([

@@ -14,17 +14,27 @@ import { ROOT } from '../system/paths.js';
 import { tried } from '../system/tried.ts';
 import { writeAtomically } from '../system/write-atomically.ts';
 
-/** A hash of plain data. Unlike JSON, it tells Infinity, NaN and null apart, because a replayed run may contain them. */
+/**
+ * A hash of data. It also tells apart what JSON would confuse, such as Infinity and null, or two sets, because the
+ * generated values of a replayed run may be anything.
+ *
+ * @throws Error if the data contains a function, whose behaviour no hash could cover
+ */
 export function hashOf(ingredients: unknown): string {
-  const json = JSON.stringify(ingredients, (_, value: unknown) => {
-    if (typeof value === 'function' || value instanceof Map || value instanceof Set)
-      throw new TypeError(`A verdict can only be stored under plain data, not ${String(value)}.`);
-    const isLostInJson =
-      typeof value === 'bigint' ||
-      (typeof value === 'number' && (!Number.isFinite(value) || Object.is(value, -0)));
-    return isLostInJson ? { [typeof value]: String(value) } : value;
+  const json = JSON.stringify(ingredients, function (this: Record<string, unknown>, key) {
+    // The second argument would already be a text if the value has a `toJSON`, as dates do.
+    const value = this[key];
+    const isKept = value === undefined ? !Array.isArray(this) : isKeptByJson(value);
+    return isKept ? value : { serialized: serialize(value).toString('base64') };
   });
   return createHash('sha256').update(json).digest('hex');
+}
+
+/** Whether JSON can say exactly what a value is, apart from the values inside it. */
+function isKeptByJson(value: unknown): boolean {
+  if (typeof value === 'number') return Number.isFinite(value) && !Object.is(value, -0);
+  if (value === null || typeof value === 'string' || typeof value === 'boolean') return true;
+  return Array.isArray(value) || Object.getPrototypeOf(value) === Object.prototype;
 }
 
 /** The verdict that was stored under a hash. Undefined if there's none, or if its file is damaged. */
