@@ -125,7 +125,7 @@ describe('with an empty store', () => {
   });
 
   test('nor is a run that was cancelled', async () => {
-    await run([clock], { from: attempt('right', solution), signal: AbortSignal.abort() });
+    await run([clock], { from: SOLUTIONS, signal: AbortSignal.abort() });
     expect(storedFiles()).toEqual([]);
   });
 

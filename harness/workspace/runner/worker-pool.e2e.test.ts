@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { afterEach, expect, test, vi } from 'vitest';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { Outcome } from '../../engine/guarantee/marking/judge.ts';
 import { findExercise } from '../exercises/catalog.ts';
 import { solutionOf } from '../exercises/solution.ts';
@@ -8,7 +8,7 @@ import { makeTemporaryFolder } from '../system/temporary-folder.ts';
 import { run, type RunOptions } from './run.ts';
 
 // These tests are about the workers, so no verdict may come from the store.
-vi.stubEnv('KATA_VERDICTS', 'off');
+beforeEach(() => void vi.stubEnv('KATA_VERDICTS', 'off'));
 
 const quorum = findExercise('00');
 const WRONG = solutionOf(quorum).replace('Math.floor(n / 2) + 1', 'Math.ceil(n / 2)');
