@@ -63,6 +63,11 @@ describe('a verdict is judged again, but only once, after a change to', () => {
     const isGreen = async () => expect((await checkout.told(...args)).exitCode).toBe(0);
     expect([await judges(isGreen), await judges(isGreen)]).toEqual([true, false]);
   });
+
+  test('but not after a change to a screen, although that compiles the engine and the tests again', async () => {
+    addCode(join(checkout.root, 'harness/cli/screen/board.ts'));
+    expect(await judges(() => checkout.told(...args))).toBe(false);
+  });
 });
 
 describe('with an empty store', () => {

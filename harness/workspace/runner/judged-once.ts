@@ -74,8 +74,11 @@ const BESIDE_THE_RUNNER = ['build/start-bundle.js', 'terminal/visible.js'];
 
 /** Compiled code without the folders that it was compiled in, so that its hash is the same after compiling it again. */
 function withoutLocation(code: string): string {
-  return code.replaceAll(/^\s*\/\/#region .*/gm, '').replaceAll(pathToFileURL(ROOT).href, '');
+  return code.replaceAll(BUNDLED_FILE, '').replaceAll(pathToFileURL(ROOT).href, '');
 }
+
+/** The comment with which the bundler begins each file. Its path starts in the folder where the bundler ran. */
+const BUNDLED_FILE = /^[\t ]*\/\/(#region)? .*\.([cm]?[jt]s|json)$/gm;
 
 /** An attempt's path as stories name it: with forward slashes, and from the checkout's root if it's in there. */
 function shownPath(attempt: string): string {
