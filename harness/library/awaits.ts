@@ -4,13 +4,18 @@
 // failures.
 import { type AsyncResource, createHook, type HookCallbacks } from 'node:async_hooks';
 import { promiseHooks } from 'node:v8';
+import { isBug } from '../engine/guarantee/system/bugs.ts';
 import type { Machine } from '../engine/simulator/machine.ts';
 import { RuleBroken } from '../engine/simulator/rule-broken.ts';
 import { forgetBroken, running } from '../engine/simulator/running.ts';
 import type { Simulation } from '../engine/simulator/simulation.ts';
+import { handlerResults } from '../engine/simulator/thenable.ts';
 import { checkResource } from './outside.ts';
+import type { PromiseOrigins } from './promise-origins.ts';
+import { emitUnhandledRejection } from './stand-ins/process.ts';
 import { ticks } from './stand-ins/stand-ins.ts';
 import { ForeignPromises } from './foreign-promises.ts';
+import { unhandledRejection } from './unhandled-rejection.ts';
 
 /** The process that has made a promise. It's stored on the promise itself. */
 interface PromiseOwner {
@@ -21,6 +26,8 @@ interface PromiseOwner {
   readonly parent: PromiseOwner | undefined;
   /** Whether a callback has received the promise's result. If none has, a rejection counts as unhandled. */
   isHandled: boolean;
+  /** The trace index of the call, message or timer with which the chain of awaits that made the promise began. */
+  readonly chain: number;
 }
 
 type TaggedPromise = Promise<unknown> & { [owner: symbol]: PromiseOwner | undefined };
@@ -42,6 +49,10 @@ export class Awaits {
   readonly #foreignPromises = new ForeignPromises();
   /** The machines whose code has resumed after an `await` in this event, each with its first failure. */
   readonly #resumed = new Map<Machine, { readonly error: unknown } | undefined>();
+  /** The `chain` of the callback that's running, if any. */
+  #chain: number | undefined;
+  /** If this is set, it's told of each promise that a process makes. */
+  origins: PromiseOrigins | undefined;
   #isInStep: (machine: Machine) => boolean = () => false;
   #leaveProcess: (() => void) | undefined;
 
@@ -59,6 +70,7 @@ export class Awaits {
         this.isPending = true;
         this.#unsettled.delete(promise);
         this.#settled.push(promise);
+        this.origins?.settle(promise);
       },
       before: (promise) => this.#enterProcess(promise),
       after: () => this.#leaveProcess?.(),
@@ -86,25 +98,28 @@ export class Awaits {
    */
   async drain(world: Simulation | undefined, from: number): Promise<void> {
     this.#isInStep = (machine) => machine.step >= from && world?.machine(machine.id) === machine;
-    // As in Node: all ticks, then all microtasks, until neither is left.
-    do {
-      for (let tick = ticks.shift(); tick !== undefined; tick = ticks.shift()) {
-        this.#enterProcess(tick.promise);
-        tick.run();
-        this.#leaveProcess?.();
-      }
-      await waitForMicrotasks(this);
-    } while (ticks.length > 0);
-    if (this.#foreignPromises.needsJudging)
-      await this.#foreignPromises.judge((machine, error) => this.#fail(machine, error));
-    // Node would only report an unhandled rejection when the test is over.
-    const unhandled = this.#settled.splice(0).filter((each) => !this.#ownerOf(each)?.isHandled);
-    for (const promise of unhandled) {
-      const { machine, incarnation } = this.#ownerOf(promise) as PromiseOwner;
-      promise.catch((error: unknown) => incarnation !== undefined && this.#fail(machine, error));
+    // A listener for unhandled rejections may begin new work.
+    for (let hasWork = true; hasWork;) {
+      // As in Node: all ticks, then all microtasks, until neither is left.
+      do {
+        for (let tick = ticks.shift(); tick !== undefined; tick = ticks.shift()) {
+          this.#enterProcess(tick.promise);
+          tick.run();
+          this.#leaveProcess?.();
+        }
+        await waitForMicrotasks(this);
+      } while (ticks.length > 0);
+      if (this.#foreignPromises.needsJudging)
+        await this.#foreignPromises.judge((machine, error) => this.#fail(machine, error));
+      // Node would only report an unhandled rejection when the test is over.
+      const unhandled = this.#settled.splice(0).filter((each) => !this.#ownerOf(each)?.isHandled);
+      const rejections: [Promise<unknown>, unknown][] = [];
+      for (const promise of unhandled) promise.catch((error) => rejections.push([promise, error]));
+      // They're settled, so one turn of the microtasks is enough.
+      if (unhandled.length > 0) await Promise.resolve();
+      for (const [promise, error] of rejections) this.#reportRejection(promise, error);
+      hasWork = rejections.length > 0;
     }
-    // They're settled, so one turn of the microtasks is enough.
-    if (unhandled.length > 0) await Promise.resolve();
     this.isPending = false;
   }
 
@@ -128,6 +143,28 @@ export class Awaits {
     this.#resumed.clear();
   }
 
+  /**
+   * Deals with a rejection that nothing has handled. As in Node, it goes to the process's listeners for
+   * 'unhandledRejection', and without one it's fatal. But no listener may hide a bug, such as a failed assertion.
+   */
+  #reportRejection(promise: Promise<unknown>, error: unknown): void {
+    const { machine, incarnation } = this.#ownerOf(promise) as PromiseOwner;
+    if (incarnation === undefined) return;
+    // A failed assertion or a broken rule has a better sentence of its own.
+    const isOwnVerdict =
+      isBug(error) && !(error instanceof TypeError || error instanceof ReferenceError);
+    if (handlerResults.has(promise) || isOwnVerdict) return this.#fail(machine, error);
+    this.#enterProcess(promise);
+    try {
+      if (!machine.hasCrashed && !emitUnhandledRejection(error, promise))
+        throw unhandledRejection(machine.id, error, this.origins?.stackOf(promise));
+      if (isBug(error)) throw error;
+    } catch (thrown) {
+      this.#fail(machine, thrown);
+    }
+    this.#leaveProcess?.();
+  }
+
   #ownerOf(promise: Promise<unknown>): PromiseOwner | undefined {
     return (promise as TaggedPromise)[this.#ownerKey];
   }
@@ -137,12 +174,15 @@ export class Awaits {
     const machine = running.host as Machine;
     const waitsFor = parent && this.#ownerOf(parent);
     const incarnation = machine.up && !machine.hasCrashed ? machine.crashes : undefined;
+    const chain = this.#chain ?? machine.step;
     (promise as TaggedPromise)[this.#ownerKey] = {
       machine,
       incarnation,
       parent: waitsFor,
       isHandled: false,
+      chain,
     };
+    this.origins?.add(promise, { step: machine.step, chain, isAwait: parent !== undefined });
     this.#unsettled.add(promise);
     this.isPending = true;
     if (parent !== undefined && waitsFor === undefined) this.#foreignPromises.recordWait(parent);
@@ -184,8 +224,9 @@ export class Awaits {
     const { hasCrashed } = machine;
     machine.hasCrashed ||= !mayResume;
     machine.setRunning(true);
+    this.#chain = owner.chain;
     this.#leaveProcess = () => {
-      this.#leaveProcess = undefined;
+      this.#leaveProcess = this.#chain = undefined;
       machine.setRunning(false);
       if (!mayResume) machine.hasCrashed = hasCrashed;
       if (running.broken !== undefined) this.#fail(machine, running.broken);

@@ -2,11 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, test, vi } from 'vitest';
 import { fuzzing } from '../engine/fuzzing/fuzzing.ts';
 import type { AnySystem } from '../engine/guarantee/system.ts';
-import {
-  CONNECTION_FAULTS,
-  countConnectionFaults,
-  type Symptom,
-} from '../engine/simulator/connection-faults.ts';
+import { countConnectionFaults, type Symptom } from '../engine/simulator/connection-faults.ts';
 import { worlds } from '../engine/simulator/run-settings.ts';
 import { failureOf, failureText } from './failure-of.ts';
 import { faultPoints } from '../engine/fuzzing/fault-points.ts';
@@ -141,14 +137,21 @@ test("strikes are counted, and a Service's request is spared", async () => {
     { ...RESPONSE, symptom: 502 },
   ];
   await fuzz(system, runWith(faults, 'ping'));
-  expect(countConnectionFaults(worlds.last!)).toEqual({ hang: 0, gateway: 0 });
+  expect(countConnectionFaults(worlds.last!)).toMatchObject({ hang: 0, gateway: 0 });
   await fuzz({ ...system, eventually: ({ shop }) => !!shop.outcome }, runWith(faults));
-  expect(countConnectionFaults(worlds.last!)).toEqual({ hang: 1, gateway: 1 });
+  expect(countConnectionFaults(worlds.last!)).toMatchObject({ hang: 1, gateway: 1 });
 });
 
-test.each(CONNECTION_FAULTS)("%s is refused where it can't strike", async (name) => {
+test.each(['hang', 'gateway'] as const)("%s is refused where it can't strike", async (name) => {
   const system = { processes: { a: Service, b: Service }, faults: [name], invariant: () => true };
   const sentence = `The fault '${name}' strikes HTTP`;
   expect(await failureText(modelCheck(system))).toContain(sentence);
   expect(() => fuzzing(system)).toThrow(sentence);
+});
+
+test("'database-restart' needs a database", async () => {
+  const system = { processes: { a: Service }, faults: ['database-restart'] as const };
+  expect(await failureText(fuzz({ ...system, invariant: () => true }))).toContain(
+    'needs a class from postgres()',
+  );
 });

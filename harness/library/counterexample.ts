@@ -1,11 +1,13 @@
 // Turns a failing run of `fuzz` into the error that the test shows.
 import { type FaultPlan, lengthOf } from '../engine/faults/plan.ts';
-import { describesAllowableError } from '../engine/guarantee/system/bugs.ts';
+import { isBug } from '../engine/guarantee/system/bugs.ts';
+import { allowsRejection } from '../engine/guarantee/system/rejections.ts';
 import { pictureOf } from '../engine/guarantee/marking/judge.ts';
 import { randomRuns } from '../engine/guarantee/system/random-runs.ts';
 import type { FoundFailure } from '../engine/guarantee/searching/random-search.ts';
-import { scheduleOf } from '../engine/guarantee/searching/search.ts';
+import { scheduleOf } from '../engine/guarantee/searching/schedule.ts';
 import type { AnySystem } from '../engine/guarantee/system.ts';
+import type { Operation } from '../engine/linearizability/history.ts';
 import { TurnLists } from '../engine/turns/turn-runs.ts';
 import { count } from '../engine/simulator/show.ts';
 import { wrap, wrapInto } from '../engine/text/wrap.ts';
@@ -15,22 +17,28 @@ import { saveInCache, savePicture } from './picture.ts';
 import { renderReport, WIDTH } from './report.ts';
 import { installFormatters } from './wording.ts';
 
+/** A failing run, with the calls that were made in it. */
+type Counterexample = FoundFailure & { readonly history: readonly Operation[] };
+
 /**
  * Saves the run as a page for the browser and as JSON for `replay`. Returns an error that has the `run`, and whose
  * message fits on one screen: what happened, the paths of both files, the run's `origin`, advice, and the test's warnings.
  */
 export function reportCounterexample(
   system: AnySystem,
-  found: FoundFailure,
+  found: Counterexample,
   run: KeptRun,
   origin: string,
 ): Error {
   const check = run.turns ? { lists: [new TurnLists([])] } : randomRuns(system);
   const { failure } = found;
-  const failing = failure.ranAway ? { ...found, values: [] } : found;
-  const schedule = failure.how === 'to do' ? [] : scheduleOf(check, failure, failing);
+  // A run that had to be stopped isn't shrunk, so most of its calls and faults are beside the point, or never happened.
+  const schedule =
+    failure.how === 'to do' || failure.ranAway ? [] : scheduleOf(check, failure, found);
   if (failure.trace) installFormatters(failure.trace);
-  const advice = [`${origin}.`, ...adviceFor(found, run)].flatMap((text) => wrap(text, WIDTH - 2));
+  const advice = [`${origin}.`, ...adviceFor(system, found, run)].flatMap((text) =>
+    wrap(text, WIDTH - 2),
+  );
   // The warnings are shortened here and then cleared, so that they aren't appended in full when the test ends.
   const warningLines = wrapInto(
     [...warnings].join('\n').replaceAll('\n\n', '\n'),
@@ -59,9 +67,15 @@ export function reportCounterexample(
 }
 
 /** Suggests an option that would accept this failure, in case the test demands more than its author meant. */
-function adviceFor({ failure, values }: FoundFailure, run: KeptRun): readonly string[] {
+function adviceFor(
+  system: AnySystem,
+  { values, history }: Counterexample,
+  run: KeptRun,
+): readonly string[] {
   const advice: string[] = [];
-  if (failure.how === 'error' && describesAllowableError(failure.sentence) && run.calls.length > 0)
+  const couldBeAllowed = ({ rejectedAt, error }: Operation) =>
+    rejectedAt !== undefined && !isBug(error) && !allowsRejection(system, error);
+  if (history.some(couldBeAllowed))
     advice.push('If a call may fail like this, allow it with mayReject.');
   const [, faults = []] = values;
   const longestMs = Math.max(0, ...(faults as FaultPlan).map(lengthOf));

@@ -28,13 +28,20 @@ export interface FuzzOptions {
 /** A run of `fuzz` that was saved as JSON, to be replayed. */
 export interface KeptRun {
   readonly seed: number;
+  /** The kind of run, such as 'storm'. A run that was kept before version 0.11.0 lacks it. */
+  readonly tactic?: string;
+  /** Whether it has faults throughout, or waits for long timeouts as such a run does. */
   readonly isStorm: boolean;
   readonly durationMs: number;
   /** Without it, each HTTP response is one message that arrives whole or not at all, as up to version 0.3.0. */
   readonly splitsResponses?: boolean;
   /** Without it, PostgreSQL has whole milliseconds, and a write outside a transaction is one step, as up to version 0.5.0. */
   readonly preciseSql?: boolean;
-  /** Whether it lasts until each timer has run out, as the first run of a search does. */
+  /** With it, a database that's down refuses logins with the error 57P03 for most of that time. */
+  readonly startsUpSlowly?: boolean;
+  /** With it, the processes may change the schema, so a statement with an unknown name is no mistake in itself. */
+  readonly changesSchema?: boolean;
+  /** Before version 0.11.0, this marked the first run of a search, which lasts until each timer has run out. */
   readonly awaitsTimers?: boolean;
   /** A steered run has these, in place of calls and faults. */
   readonly turns?: readonly object[];

@@ -1,7 +1,11 @@
 import type { ServerResponse } from 'node:http';
-import { expect, test } from 'vitest';
-import type { FuzzOptions } from './fuzz-options.ts';
-import { fuzz, serve, Service } from './index.ts';
+import { readFileSync } from 'node:fs';
+import { describe, expect, test, vi } from 'vitest';
+import { raft } from '../dev/bench/planted/raft.ts';
+import type { AnySystem } from '../engine/guarantee/system.ts';
+import { failureOf, failureText } from './failure-of.ts';
+import type { FuzzOptions, KeptRun } from './fuzz-options.ts';
+import { fuzz, type Process, serve, Service } from './index.ts';
 
 /** What the client has seen, and when. It fails once two of its four slow responses have broken. */
 class Client extends Service {
@@ -59,4 +63,76 @@ test('a run that version 0.3.0 kept plays as it did, also when it is kept again'
 test('the same faults break a body in a run that splits responses', async () => {
   const { message } = await failure({ replay: { ...RELEASED, splitsResponses: true } });
   expect(message).toContain('terminated');
+});
+
+describe('a kept steered run', async () => {
+  const log = vi.spyOn(console, 'log').mockImplementation(() => {});
+  const buggy = await raft.system('figure-8');
+  const right = await raft.system(undefined);
+  /** What version 0.10.0 kept for this bug. */
+  const released: KeptRun = JSON.parse(
+    readFileSync(new URL('../dev/e2e/fixtures/steered-run.json', import.meta.url), 'utf8'),
+  );
+  const renewed = async () => (await failureOf(fuzz(buggy, { replay: released }))).run;
+
+  /** The same servers, whose messages of the type `from` have the type `to` while they travel. */
+  function withRenamed(system: AnySystem, from: string, to: string): AnySystem {
+    const retyped = (message: { type: string }, a: string, b: string) =>
+      message.type === a ? { ...message, type: b } : message;
+    const rename = (make: () => Process<never>) => () => {
+      const server = Object(make());
+      const { send, receive } = server;
+      server.send = (id: string, it: never) => send.call(server, id, retyped(it, from, to));
+      server.receive = (it: never, id: string) => receive.call(server, retyped(it, to, from), id);
+      return server;
+    };
+    const makers = Object.entries(system.processes).map(([id, make]) => [
+      id,
+      rename(make as never),
+    ]);
+    return { ...system, processes: Object.fromEntries(makers) };
+  }
+
+  test('of the last release still shows its bug, and passes mended code with a warning', async () => {
+    expect(await failureText(fuzz(buggy, { replay: released }))).toContain('not on a majority');
+    expect(await failureText(fuzz(right, { replay: released }))).toBe('passed');
+    expect(log.mock.lastCall?.[0]).toContain('kept by an older version');
+  });
+
+  test('names its tactic and what each turn did, and passes mended code without a warning', async () => {
+    const replay = await renewed();
+    expect(replay).toMatchObject({ tactic: 'steered run' });
+    expect(replay.turns?.[1]).toMatchObject({
+      did: expect.arrayContaining([expect.stringMatching(/sends 'ask'/)]),
+    });
+    expect(await failureText(fuzz(right, { replay }))).toBe('passed');
+    expect(log.mock.lastCall?.[0]).not.toContain('Warning');
+  });
+
+  test('is refused if a message that it delivers has been renamed', async () => {
+    const renamed = withRenamed(buggy, 'append', 'AppendEntries');
+    expect(await failureText(fuzz(renamed, { replay: await renewed() }))).toMatch(
+      /no longer fits the code \(in turn \d+, ".*'append'" no longer happens/,
+    );
+    expect(await failureText(fuzz(renamed, { replay: released }))).toMatch(
+      /in turn \d+, nobody sends a message 'append'/,
+    );
+  });
+
+  test.each<[object, RegExp]>([
+    [{ faults: ['delay', 'crash', 'duplicate'] }, /allow the 'pause' of its turn \d/],
+    [{ replicas: ['a', 'b'] }, /in turn \d+, c isn't one of the replicas/],
+  ])('is refused after the change %j', async (changes, sentence) => {
+    expect(await failureText(fuzz({ ...right, ...changes }, { replay: await renewed() }))).toMatch(
+      sentence,
+    );
+  });
+
+  test("keeps its timers on time, if they were, although the test has got 'pause' since", async () => {
+    const system = await raft.system('vote-not-saved');
+    const faults = system.faults!.filter((name) => name !== 'pause');
+    const { run } = await failureOf(fuzz({ ...system, faults }));
+    expect(run.tactic).toBe('steered run');
+    expect((await failureOf(fuzz(system, { replay: run }))).run).toEqual(run);
+  });
 });

@@ -1,15 +1,10 @@
 // Converts a failing run to JSON and back, for the option `replay`. The code may have changed since the run was saved,
-// so a replay is refused if its calls or faults no longer apply.
+// so a replay is refused if its calls, faults or turns no longer apply.
 import { isDeepStrictEqual } from 'node:util';
 import { deserialize, serialize } from 'node:v8';
-import {
-  describeFault,
-  drawnKindOf,
-  type Fault,
-  isPermanentCrash,
-  namedIn,
-} from '../engine/faults/plan.ts';
+import { drawnKindOf, type Fault, isPermanentCrash, namedIn } from '../engine/faults/plan.ts';
 import type { Tactic } from '../engine/fuzzing/tactics.ts';
+import { findMiss, withTargets } from '../engine/fuzzing/targets.ts';
 import type { GeneratedLists } from '../engine/guarantee/searching/random-search.ts';
 import {
   type AnySystem,
@@ -17,13 +12,14 @@ import {
   type MethodCall,
   namesOf,
   refuse,
+  type TimedCall,
 } from '../engine/guarantee/system.ts';
-import type { TimedCall } from '../engine/guarantee/system/system-run.ts';
 import { thawed } from '../engine/simulator/plain-data.ts';
 import type { Simulation } from '../engine/simulator/simulation.ts';
 import type { Turn } from '../engine/turns/turn.ts';
 import { TurnLists } from '../engine/turns/turn-runs.ts';
 import type { KeptRun } from './fuzz-options.ts';
+import { warnings } from './test-lifecycle.ts';
 
 /**
  * A call in a saved run. An argument that JSON would change is stored in `serialized` instead, in V8's format as
@@ -33,8 +29,6 @@ type KeptCall = Omit<MethodCall, 'argument'> & {
   readonly argument?: unknown;
   readonly serialized?: string;
 };
-/** `hits` is what the fault struck in the run that failed, such as "a message 'vote'". */
-type KeptFault = Fault & { readonly hits?: string };
 
 /** Turns a failing run into plain data. `values` holds its calls and its faults, or the turns of a steered run. */
 export function serializeRun(
@@ -43,45 +37,45 @@ export function serializeRun(
   values: GeneratedLists,
   world: Simulation | undefined,
 ): KeptRun {
-  if (tactic === 'steered run') {
-    const turns = (values[0] as Turn[]).map((turn) => ({
-      ...turn,
-      calls: turn.calls?.map(serializeCall),
-    }));
-    return {
-      ...runSettings,
-      isStorm: false,
-      calls: [],
-      faults: [],
-      turns: JSON.parse(JSON.stringify(turns)),
-    };
+  const [first = [], faults = []] = withTargets(values, world);
+  const kept = { ...runSettings, tactic };
+  if (tactic !== 'steered run') {
+    const calls = (first as readonly TimedCall[]).map(serializeCall);
+    return { ...kept, isStorm: tactic !== 'plain run', calls, faults };
   }
-  const [calls, plan] = values as [TimedCall[], Fault[]];
-  const faults = plan.map((fault) => {
-    const hits = describeTarget(fault, world);
-    return hits === undefined ? fault : { ...fault, hits };
-  });
-  const pacing = {
-    isStorm: tactic !== 'plain run',
-    ...(tactic === 'run without faults' && { awaitsTimers: true }),
-  };
-  return { ...runSettings, ...pacing, calls: calls.map(serializeCall), faults };
+  const turns = (first as readonly Turn[]).map((turn) => ({
+    ...turn,
+    calls: turn.calls?.map(serializeCall),
+  }));
+  return { ...kept, isStorm: false, calls: [], faults, turns: JSON.parse(JSON.stringify(turns)) };
 }
 
-/** Chooses the tactic (the kind of generated run) whose way of playing fits a saved run. */
-export function tacticOf({ turns, awaitsTimers, isStorm, faults }: KeptRun): Tactic {
+/**
+ * Chooses the tactic (the kind of generated run) whose way of playing fits a saved run. People may have edited the run,
+ * and older releases didn't name the tactic, so its other fields have the last word.
+ */
+export function tacticOf({ tactic, turns, awaitsTimers, isStorm, faults }: KeptRun): Tactic {
   if (turns) return 'steered run';
-  if (awaitsTimers && faults.length === 0) return 'run without faults';
-  return isStorm ? 'storm' : 'plain run';
+  if ((awaitsTimers || tactic === 'run without faults') && faults.length === 0)
+    return 'run without faults';
+  if (!isStorm) return 'plain run';
+  return STORM_TACTICS.find((each) => each === tactic) ?? 'storm';
 }
 
-/** The parts of the simulation that a run lacks if it was kept before they existed. */
-export type SimulationFeatures = Pick<KeptRun, 'splitsResponses' | 'preciseSql'>;
+const STORM_TACTICS = ['simultaneous run', 'single fault', 'aimed storm', 'quorum storm'] as const;
 
-/** Which optional parts of the simulation to use: all in a search, and in a replay those that the saved run names. */
-export function featuresFor(replay: KeptRun | undefined): Required<SimulationFeatures> {
-  const has = (part: keyof SimulationFeatures) => replay === undefined || replay?.[part] === true;
-  return { splitsResponses: has('splitsResponses'), preciseSql: has('preciseSql') };
+/** The parts of the simulation that not every run has, for example because it was kept before they existed. */
+export type SimulationFeatures = Pick<
+  KeptRun,
+  'splitsResponses' | 'preciseSql' | 'startsUpSlowly' | 'changesSchema'
+>;
+
+/** Which optional parts of the simulation to use: in a replay those that the saved run names. */
+export function featuresFor({ faults = [] }: AnySystem, replay?: KeptRun): SimulationFeatures {
+  if (replay !== undefined) return replay ?? {};
+  // Tests without this fault were written for a database that only refuses connections while it's down.
+  const startsUpSlowly = faults.includes('database-restart');
+  return { splitsResponses: true, preciseSql: true, startsUpSlowly };
 }
 
 function serializeCall({ argument: given, ...call }: MethodCall): KeptCall {
@@ -115,9 +109,11 @@ export function parseRun(run: KeptRun, system: AnySystem): GeneratedLists {
     refuse(
       "replay needs the run of a failure: its error's run, or the parsed JSON file that it names.",
     );
-  if (run.turns) return [(run.turns as Turn[]).map((turn) => parseTurn(turn, system))];
+  if (run.startsUpSlowly && !system.faults?.includes('database-restart'))
+    refuseOutdatedReplay("faults doesn't allow its 'database-restart'");
+  if (run.turns) return [(run.turns as Turn[]).map((turn, nth) => parseTurn(turn, nth, system))];
   const calls = (run.calls as KeptCall[]).map((call) => parseCall(call, system));
-  const faults = run.faults as KeptFault[];
+  const faults = run.faults as Fault[];
   for (const fault of faults) {
     if (!faultKindsOf(system).includes(drawnKindOf(fault)))
       refuseOutdatedReplay(`faults doesn't allow its '${drawnKindOf(fault)}'`);
@@ -151,40 +147,35 @@ function parseCall({ argument, serialized, ...call }: KeptCall, system: AnySyste
   };
 }
 
-function parseTurn(turn: Turn, system: AnySystem): Turn {
+function parseTurn(turn: Turn, nth: number, system: AnySystem): Turn {
   const why = new TurnLists(namesOf(system)).whyImpossible(turn, []);
-  if (why) refuseOutdatedReplay(why);
-  const crashes = turn.act === 'restart' || turn.interruption?.loss !== undefined;
-  for (const name of ['delay', crashes && 'crash', turn.doubles && 'duplicate'] as const)
-    if (name && !system.faults?.includes(name))
-      refuseOutdatedReplay(`faults doesn't allow its '${name}'`);
+  if (why) refuseOutdatedReplay(`in turn ${nth + 1}: ${why}`);
+  const needed = {
+    delay: true,
+    crash: turn.act === 'restart' || turn.interruption?.loss !== undefined,
+    duplicate: turn.doubles,
+    pause: turn.hasLateTimer,
+  };
+  for (const [name, isNeeded] of Object.entries(needed))
+    if (isNeeded && !system.faults?.some((each) => each === name))
+      refuseOutdatedReplay(`faults doesn't allow the '${name}' of its turn ${nth + 1}`);
   return { ...turn, calls: turn.calls?.map((call) => parseCall(call, system)) };
 }
 
-/** @throws RuleBroken if a fault has missed its target, so that the run's pass means nothing */
-export function checkFaultsHitTargets({ faults }: KeptRun, world: Simulation | undefined): void {
-  for (const fault of faults as KeptFault[]) {
-    const now = describeTarget(fault, world) ?? 'nothing';
-    if (fault.hits !== undefined && fault.hits !== now)
-      refuseOutdatedReplay(`"${describeFault(fault)}" hit ${fault.hits}, and now it hits ${now}`);
-  }
-}
-
 /**
- * What a fault such as "lose the 3rd message" struck in this run. It's undefined if the fault missed, and for faults at
- * a fixed time, which can't miss.
+ * Called after a replay has passed.
+ * @throws RuleBroken if a fault or a turn has missed its target, so that the pass means nothing
  */
-function describeTarget(fault: Fault, world: Simulation | undefined): string | undefined {
-  if (world === undefined) return undefined;
-  if (fault.kind === 'crash-mid-step')
-    return world.machine(fault.process).effects >= fault.afterEffect ? 'a step' : undefined;
-  if (!('to' in fault && 'nth' in fault)) return undefined;
-  const sent = world.trace
-    .all('send')
-    .filter(({ from, to }) => from === fault.from && to === fault.to);
-  if (sent.length < fault.nth) return undefined;
-  const { type } = Object(sent[fault.nth - 1]?.message);
-  return typeof type === 'string' ? `a message '${type}'` : 'a message';
+export function checkTargets(values: GeneratedLists, { turns }: KeptRun, world: Simulation): void {
+  const miss = findMiss(values, world);
+  if (miss)
+    refuseOutdatedReplay(
+      miss.noun === 'turn' ? `in turn ${miss.index + 1}, ${miss.why}` : miss.why,
+    );
+  if ((turns as Turn[] | undefined)?.some(({ did }) => did === undefined))
+    warnings.add(
+      "Warning: this replay was kept by an older version, which didn't store what its turns did, so it may pass without reaching the bug. To renew it, put the bug back, and keep the run of that failure.",
+    );
 }
 
 function refuseOutdatedReplay(why: string): never {

@@ -1,7 +1,11 @@
 import { fuzz, type FuzzOptions, Process, Service } from './index.ts';
+import { setTimeout as sleep } from 'node:timers/promises';
+import fc from 'fast-check';
 import { describe, expect, test, vi } from 'vitest';
+import { counter } from '../dev/bench/planted/counter.ts';
 import { raft } from '../dev/bench/planted/raft.ts';
 import { shrinkTrial } from '../engine/fuzzing/shrink.ts';
+import { SystemStage } from '../engine/fuzzing/system-stage.ts';
 import { withoutRun } from '../engine/guarantee/failure.ts';
 import { RandomSearch } from '../engine/guarantee/searching/random-search.ts';
 import type { AnySystem } from '../engine/guarantee/system.ts';
@@ -79,7 +83,145 @@ test('a tactic whose runs do nothing ends', async () => {
     override start = () => void setTimeout(() => {}, 60_000);
   }
   const system = { processes: { a: Sleeper }, invariant: () => true };
-  expect(await passOf(system, { runs: 500, storms: 30 })).toContain('passed 51 runs');
+  expect((await passOf(system, { runs: 500, storms: 30 })).replaceAll('\n', ' ')).toMatch(
+    /passed 51 runs.*nothing happens in the 6,000 ms of plain runs/,
+  );
+});
+
+describe('simultaneous calls', () => {
+  const runOf = (message: string) => Number(/Found in run (\d+)/.exec(message)?.[1]);
+  const SEEDS = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10];
+
+  test.each([[['lose', 'crash']], [['pause']], [[]]] as const)(
+    'lose an update within ten runs on each of ten seeds, with the faults %j',
+    async (faults) => {
+      const { mayCrash: _, ...system } = await counter.system('lost-update');
+      const invariant = system.invariant!;
+      for (const seed of SEEDS) {
+        const { message, run } = await failureOf(fuzz({ ...system, faults, invariant }, { seed }));
+        expect(message).toContain('an update is lost');
+        expect([runOf(message) <= 10, run.faults]).toEqual([true, []]);
+      }
+    },
+  );
+
+  test('also meet if their arguments are generated', async () => {
+    class Shelf extends Service {
+      readonly busy = new Set<number>();
+      hasClash = false;
+      async use(key: number): Promise<void> {
+        this.hasClash ||= this.busy.has(key);
+        this.busy.add(key);
+        await sleep(0);
+        this.busy.delete(key);
+      }
+    }
+    for (const seed of SEEDS) {
+      const clash = fuzz(
+        {
+          processes: { shelf: Shelf },
+          calls: { shelf: { use: fc.array(fc.nat(4)) } },
+          invariant: ({ shelf }) => !shelf.hasClash,
+        },
+        { seed, budget: 4 },
+      );
+      expect(await failureText(clash)).toContain('invariant failed');
+    }
+  });
+});
+
+describe('replicas', () => {
+  const figure8 = async (changes: (system: AnySystem) => object, options: FuzzOptions = {}) => {
+    const system = await raft.system('figure-8');
+    const changed = { ...system, ...changes(system) } as AnySystem;
+    return failureOf(fuzz(changed, { budget: 40, ...options }));
+  };
+  const eachMaker = (
+    { processes }: AnySystem,
+    wrap: (make: () => Process<never>, id: string) => () => Process<never>,
+  ) => ({
+    processes: Object.fromEntries(
+      Object.entries(processes).map(([id, make]) => [id, wrap(make as () => Process<never>, id)]),
+    ),
+  });
+  /** Gives each server a class of its own. */
+  const asSubclasses = (system: AnySystem) =>
+    eachMaker(system, (make, id) => () => {
+      const server = make();
+      return Object.defineProperty(server, 'constructor', { value: { name: id } });
+    });
+
+  test('are recognized if a factory makes them', async () => {
+    const { run } = await figure8((system) => eachMaker(system, (make) => () => make()));
+    expect(run.tactic).toBe('steered run');
+  });
+
+  test('of different classes count if the test names them', async () => {
+    expect((await figure8(asSubclasses)).message).toBe('passed');
+    const named = await figure8((it) => ({ ...asSubclasses(it), replicas: ['a', 'b', 'c'] }));
+    expect(named.run.tactic).toBe('steered run');
+  });
+
+  test('are none if the test says so', async () => {
+    expect((await figure8(() => ({ replicas: [] }))).message).toBe('passed');
+  });
+
+  test('are steered shard by shard', async () => {
+    class Member extends Process<string> {
+      override start = () => this.setTimer('beat', 100);
+      override timeout(): void {
+        for (const peer of this.peers.filter((id) => id[0] === this.id[0])) this.send(peer, 'beat');
+        this.start();
+      }
+      receive(): void {}
+    }
+    const shards = [
+      ['a1', 'a2'],
+      ['b1', 'b2', 'b3'],
+    ];
+    const processes = Object.fromEntries(shards.flat().map((id) => [id, Member]));
+    const stages = vi.spyOn(SystemStage.prototype, 'withCalls');
+    await passOf(
+      { processes, replicas: shards, faults: ['delay'], invariant: () => true },
+      { budget: 30 },
+    );
+    const steered = stages.mock.contexts.map((stage) => (stage as SystemStage).servers);
+    stages.mockRestore();
+    expect([...new Set(steered)]).toEqual(shards);
+  });
+
+  test.each([
+    [['a'], 'lists two or more'],
+    ['a', 'lists two or more'],
+    [['a', 'z'], "no process 'z'"],
+    [
+      [
+        ['a', 'b'],
+        ['b', 'c'],
+      ],
+      'names b twice',
+    ],
+  ])('%j are refused', async (replicas, sentence) => {
+    expect((await figure8(() => ({ replicas }))).message).toContain(sentence);
+  });
+
+  test('are needed for quorum storms', async () => {
+    expect((await figure8(asSubclasses, { quorumStorms: 5 })).message).toContain(
+      'quorumStorms needs',
+    );
+  });
+
+  test('give the share of steered runs to the others if maxFaultMs is too short, and say so', async () => {
+    const system = await raft.system(undefined);
+    const trials = vi.spyOn(SystemStage.prototype, 'withCalls');
+    const said = await passOf(system, { maxFaultMs: 100, budget: 80 });
+    expect([trials.mock.calls.length, said.replaceAll('\n', ' ')]).toEqual([
+      20,
+      expect.stringMatching(/passed 80 runs.*hardly do anything in 100 ms/),
+    ]);
+    trials.mockRestore();
+    expect(await passOf(system, { maxFaultMs: 2_000, budget: 50 })).not.toContain('hardly');
+  });
 });
 
 test('a fault goes if it only moves a message to where another strikes', () => {

@@ -14,7 +14,17 @@ import './http/fetch.ts';
 import { guardRealNetwork } from './http/real-network.ts';
 import type { SimulationFeatures } from './kept-run.ts';
 import { DatabaseSessions } from './postgres/sessions.ts';
+import { UnknownNames } from './postgres/unknown-names.ts';
+import type { PromiseOrigins } from './promise-origins.ts';
 import { turnEventLoop } from './stand-ins/process.ts';
+
+/** What to record besides the trace, for a report. Both are too slow for every run. */
+interface RunDetails {
+  /** From this index on, the trace also records how each step changed its process's fields. */
+  readonly remembersFrom?: number;
+  /** Gets the promises that the processes make. */
+  readonly origins?: PromiseOrigins;
+}
 
 /** Plays the runs of a system, and lets the code behind each `await` run between their events. */
 export class Player {
@@ -24,24 +34,30 @@ export class Player {
   world: Simulation | undefined;
   /** The latest run that has passed. */
   run!: RunSoFar;
+  /** The calls of the latest run, whether it has passed or failed. */
+  history: RunSoFar['history'] = [];
   onTimer: typeof settings.onTimer;
   readonly #failedWorlds = new WeakMap<RunFailure, Simulation | undefined>();
   readonly #awaits = new Awaits();
   /** HTTP requests since Node's event loop last turned. */
   #requests = 0;
-  readonly #features: Required<SimulationFeatures>;
+  readonly #features: SimulationFeatures;
+  readonly #unknownNames: UnknownNames;
 
-  constructor({ sometimes = {} }: AnySystem, features: Required<SimulationFeatures>) {
+  constructor({ sometimes = {} }: AnySystem, features: SimulationFeatures) {
     this.#features = features;
+    this.#unknownNames = new UnknownNames(features.changesSchema);
     this.unseen = new Set(Object.keys(sometimes));
   }
 
   /** The optional parts of the simulation that the latest run has used. They're saved with it, for its replay. */
   get usedFeatures(): SimulationFeatures {
-    const { splitsResponses } = this.#features;
+    const { splitsResponses = false, startsUpSlowly } = this.#features;
     return {
       splitsResponses,
       ...(DatabaseSessions.current?.usesPreciseSql && { preciseSql: true }),
+      ...(startsUpSlowly && { startsUpSlowly }),
+      ...(this.#unknownNames.areExpected && { changesSchema: true }),
     };
   }
 
@@ -60,15 +76,24 @@ export class Player {
     };
   }
 
-  /**
-   * Plays one run with the calls and faults in `values`. Returns its failure, if any.
-   * From the index `remembersFrom` on, the trace also records how each step changed its process's fields.
-   */
+  /** Plays one run with the calls and faults in `values`. Returns its failure, if any. */
   async play(
     runs: Pick<RandomRuns, 'events'>,
     values: GeneratedLists,
     seed: number,
-    remembersFrom?: number,
+    details: RunDetails = {},
+  ): Promise<RunFailure | undefined> {
+    const failure = await this.#playOnce(runs, values, seed, details);
+    // The second time, the run stops at the statement that can't work, so that the report shows that statement.
+    const hadMistake = this.#unknownNames.endRun() && !failure?.ranAway;
+    return hadMistake ? this.#playOnce(runs, values, seed, details) : failure;
+  }
+
+  async #playOnce(
+    runs: Pick<RandomRuns, 'events'>,
+    values: GeneratedLists,
+    seed: number,
+    { remembersFrom, origins }: RunDetails,
   ): Promise<RunFailure | undefined> {
     const remembersOnly = { from: remembersFrom ?? 0, to: Infinity };
     const runSettings = {
@@ -81,9 +106,10 @@ export class Player {
       remembersOnly,
     };
     const awaits = this.#awaits;
-    const connections = new Connections(this.#features.splitsResponses);
+    awaits.origins = origins;
+    const connections = new Connections(this.#features.splitsResponses === true);
     Connections.current = connections;
-    const sessions = new DatabaseSessions(this.#features.preciseSql);
+    const sessions = new DatabaseSessions(this.#features, this.#unknownNames);
     DatabaseSessions.current = sessions;
     let events: Iterator<RunSoFar> | undefined;
     let run: RunSoFar | undefined;
@@ -120,6 +146,7 @@ export class Player {
       return failure;
     } finally {
       this.world = run?.world;
+      this.history = run?.history ?? [];
       await awaits.abandon();
       await this.#letFinalizersRun(connections);
     }

@@ -97,11 +97,11 @@ const diaries = (changes: object, options: FuzzOptions) =>
     options,
   );
 
-// The workloads have 1, 2 and 2 calls. A call has one message, and three crash points in b.
+// The workloads have 1, 2, 2 and 2 calls. A call has one message, and three crash points in b.
 test.each([
-  [{}, SYSTEMATIC, 'all 5'],
-  [{}, { runs: 3 }, '3 of 5'],
-  [{ faults: ['crash'], mayCrash: ['b'] }, SYSTEMATIC, 'all 15'],
+  [{}, SYSTEMATIC, 'all 7'],
+  [{}, { runs: 3 }, '3 of 7'],
+  [{ faults: ['crash'], mayCrash: ['b'] }, SYSTEMATIC, 'all 21'],
 ])('a test that counts on its whole list passes: %o, %o', async (changes, options, share) => {
   const { tried } = await diaries(changes, options);
   expect(tried).toContain(`(${share} single faults)`);

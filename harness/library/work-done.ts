@@ -51,11 +51,12 @@ export class WorkDone {
 
   /**
    * Reports each server and method that never did its work. It only warns of what also occurs in correct tests: a call
-   * or a request that must be refused, an endless loop, or a stub that's always down.
+   * or a request that must be refused, an endless loop, or a stub that's always down. Returns the names of those methods.
    *
    * @throws RuleBroken in the other cases, unless the system says with `sometimes` which work it expects
    */
-  judge({ sometimes = {}, eventually }: AnySystem): void {
+  judge({ sometimes = {}, eventually }: AnySystem): readonly string[] {
+    const named: string[] = [];
     const object = (finding: string, mayBeMeant: boolean) => {
       if (mayBeMeant || Object.keys(sometimes).length > 0) warnings.add(`Warning: ${finding}.`);
       else refuse(wrap(`${finding}, so its work was never tested. ${ADVICE}`, 80).join('\n'));
@@ -81,7 +82,9 @@ export class WorkDone {
         `${name} never ${rejection ? 'succeeded' : 'returned'} in ${empty[0]}${aside(rejection)}`,
         rejection !== undefined || returning.includes(op) || mayBeEndless,
       );
+      if (empty[0] === ANY_RUN) named.push(name);
     }
+    return named;
   }
 
   #addCalls({ world, history }: RunSoFar, kinds: readonly string[]): void {

@@ -10,7 +10,7 @@ import { type Ending, endingIn } from '../../engine/scripted/client-notes.ts';
 import { Host, type Maker, type World } from '../../engine/simulator/host.ts';
 import type { Process, ProcessId } from '../../engine/simulator/process.ts';
 import { RuleBroken } from '../../engine/simulator/rule-broken.ts';
-import { sentToNobody } from '../../engine/simulator/event-loop.ts';
+import { sentToNobody } from '../../engine/simulator/process-names.ts';
 import { findExercise } from '../../workspace/exercises/catalog.ts';
 import { loadAttempt } from '../../workspace/exercises/load-attempt.ts';
 import { troubleOf } from '../../workspace/runner/trouble.ts';

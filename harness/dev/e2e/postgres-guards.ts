@@ -6,7 +6,6 @@ import { AsyncResource } from 'node:async_hooks';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { writeFileSync } from 'node:fs';
-import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { copy } from '../../base/platform/files.js';
@@ -15,6 +14,7 @@ import type * as Library from '../../library/index.ts';
 import { runScript } from '../../library/postgres/real/script.ts';
 import { startServer, type Undo } from '../../library/postgres/real/server.ts';
 import { NAME } from './packed-library.ts';
+import type { PostgresFixture } from './postgres-fixture.ts';
 
 let root: string;
 let load: NodeJS.Require;
@@ -38,11 +38,9 @@ const serverState = () =>
   ask(url, 'table pg_roles', 'table pg_db_role_setting', 'select datname from pg_database');
 
 /** Declares the tests within a suite that has installed the library and started a server, which takes long. */
-export function testGuards(getFixture: () => { root: string; url: string }): void {
+export function testGuards(getFixture: () => PostgresFixture): void {
   beforeAll(() => {
-    ({ root, url } = getFixture());
-    load = createRequire(join(root, 'package.json'));
-    library = load(NAME);
+    ({ root, url, load, library } = getFixture());
   });
 
   test.each([

@@ -13,6 +13,8 @@ import { findPrograms, startServer, type Undo } from '../../library/postgres/rea
 import { ROOT } from '../../workspace/system/paths.js';
 import { NAME, projectWithScripts } from './packed-library.ts';
 import { testGuards } from './postgres-guards.ts';
+import { testMigrations } from './postgres-migrations.ts';
+import { testRestarts } from './postgres-restarts.ts';
 import {
   ALIKE,
   DIFFERENT,
@@ -170,6 +172,25 @@ describe.runIf(findPrograms())('the built library, if PostgreSQL is installed', 
   test.each(Object.entries(BUGS))('finds %s, and passes the repair', async (_, [make, shows]) => {
     expect(await failureText(library.fuzz(make(false) as never))).toMatch(shows);
     await library.fuzz(make(true) as never, { runs: 30 });
+  });
+
+  test('finds a lost update within ten runs, on each of ten seeds', async () => {
+    const deposit: Work = async (pool) => {
+      for (let nth = 0; nth < 3; nth++) await pool.query('table payouts');
+      const [{ balance }] = (await pool.query('select balance from accounts where id = 1')).rows;
+      await pool.query('update accounts set balance = $1 where id = 1', [balance + 1]);
+      return true;
+    };
+    const invariant = ({ db }: any, history: readonly Library.Operation[]) =>
+      db.rows('select balance from accounts where id = 1')[0].balance - 100 >=
+        history.filter(({ result }) => result).length || 'an update is lost';
+    for (let seed = 1; seed <= 10; seed++) {
+      const search = library.fuzz(
+        { ...systemOf(deposit, () => true), invariant },
+        { seed, budget: 10 },
+      );
+      expect(await failureText(search)).toContain('an update is lost');
+    }
   });
 
   describe('compared with a plain server', () => {
@@ -380,9 +401,7 @@ describe.runIf(findPrograms())('the built library, if PostgreSQL is installed', 
     ['table acounts', '"acounts" does not exist'],
     ['copy accounts from stdin', "COPY can't be simulated"],
     ['select pg_sleep(1)', 'pg_sleep() takes real time'],
-    ['/* tidy */ drop database template1', 'it changes the server'],
-    ['alter table accounts add note text', 'sent ALTER TABLE, which would outlive its run'],
-    ['drop table payouts', 'sent DROP TABLE'],
+    ['/* tidy */ drop database template1', 'this DROP DATABASE changes the server'],
     [{ text: 'table accounts', rows: 1 }, "a cursor of pg can't be simulated"],
   ])('%j is refused by name, even if the code catches it', async (sql, why) => {
     expect(await failureText(resultOf((pool) => pool.query(sql).catch(ignore)))).toContain(why);
@@ -390,7 +409,7 @@ describe.runIf(findPrograms())('the built library, if PostgreSQL is installed', 
 
   test.each([
     ['listen jobs; notify jobs', 'LISTEN (it hears nothing)'],
-    ['begin; delete from accounts; commit', 'a text that writes and commits'],
+    ['begin; delete from accounts; commit', 'a query string that writes and commits'],
     ['select txid_current() > 0', "txid_current isn't simulated"],
     ["insert into accounts values ('one')", 'with the error 22P02'],
   ])('a pass warns of %s', async (sql, warning) => {
@@ -497,7 +516,10 @@ describe.runIf(findPrograms())('the built library, if PostgreSQL is installed', 
     },
   );
 
-  testGuards(() => ({ root: project.root, url }));
+  const getFixture = () => ({ root: project.root, load, library, url, Db });
+  testGuards(getFixture);
+  testRestarts(getFixture);
+  testMigrations(getFixture);
 
   test('bad options, and a machine without PostgreSQL, get one sentence', async () => {
     const refusalOf = (options: object) =>

@@ -227,8 +227,15 @@ const OUTAGES: readonly DrawnKind[] = [
   'partition',
   'crash',
   'cut',
+  'database-restart',
 ];
-const ON_PROCESS: readonly DrawnKind[] = ['crash', 'crash-mid-step', 'pause', 'clock-step'];
+const ON_PROCESS: readonly DrawnKind[] = [
+  'crash',
+  'crash-mid-step',
+  'pause',
+  'clock-step',
+  'database-restart',
+];
 const ON_NETWORK: readonly DrawnKind[] = [
   'lose',
   'delay',

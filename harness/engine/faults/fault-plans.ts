@@ -18,6 +18,8 @@ export interface FaultPlanOptions {
   readonly processes: readonly ProcessId[];
   /** The processes that may crash. Default: all. */
   readonly mayCrash?: readonly ProcessId[];
+  /** The processes that the library's fault 'database-restart' may hit. Default: all. */
+  readonly databases?: readonly ProcessId[];
   /** The kinds of faults to draw from. Default: `lose`, `delay` and `duplicate`. */
   readonly kinds?: readonly DrawnKind[];
   /**
@@ -103,6 +105,14 @@ function drawFault(kind: DrawnKind, options: FaultPlanOptions, draw: Draw): Faul
       return { kind, ...link, atMs, ...lasting, byMs: draw.integer(1, 100) };
     case 'crash':
       return { kind, process, atMs, ...down };
+    case 'database-restart':
+      return {
+        kind: 'crash',
+        process: draw.pick(options.databases ?? processes),
+        atMs,
+        ...down,
+        isOrderly: true,
+      };
     case 'crash-mid-step':
       return { kind, process, afterEffect: draw.integer(1, 12), ...down };
     case 'pause':

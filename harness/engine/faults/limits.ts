@@ -7,6 +7,8 @@ import type { DrawnKind } from './plan.ts';
 export interface Limits {
   readonly kinds: readonly DrawnKind[];
   readonly mayCrash: readonly ProcessId[];
+  /** The processes that the fault 'database-restart' may hit. */
+  readonly databases: readonly ProcessId[];
   /** The processes that may crash without a restart, even all in one run. */
   readonly mayStayDown: readonly ProcessId[];
   /** A longer fault would take too many steps to simulate. */

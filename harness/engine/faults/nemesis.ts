@@ -97,6 +97,10 @@ export class Nemesis {
     if (!hit) return NONE;
     const { kind, ms, among = ids } = hit;
     const atMs = Math.ceil(nowMs);
+    if (kind === 'database-restart') {
+      const database = draw.pick(this.#options.databases);
+      return [{ kind: 'crash', process: database, atMs, downMs: ms, isOrderly: true }];
+    }
     const process = hit.process ?? (draw.chance(8) ? draw.pick(ids) : actor);
     if (kind === 'pause') return [{ kind, process, atMs, forMs: ms }];
     if (kind === 'clock-step') return [{ kind, process, atMs, byMs: draw.chance(2) ? ms : -ms }];
@@ -145,7 +149,7 @@ export class Nemesis {
 /** The kinds of faults that can hit each target. Delays are listed three times, because they alone reorder messages. */
 export const KINDS: Readonly<Record<Target, readonly DrawnKind[]>> = {
   message: ['lose', 'duplicate', 'delay', 'delay', 'delay', 'hang', 'gateway'],
-  step: ['crash', 'partition', 'cut', 'pause', 'clock-step'],
+  step: ['crash', 'partition', 'cut', 'pause', 'clock-step', 'database-restart'],
   effect: ['crash-mid-step'],
 };
 const NONE: FaultPlan = [];

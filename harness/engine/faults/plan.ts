@@ -41,7 +41,12 @@ export type Fault =
   | ({ readonly kind: 'slow'; readonly from: ProcessId; readonly to: ProcessId } & Span & {
         readonly byMs: number;
       })
-  | (At<'crash'> & { readonly atMs: number; readonly downMs?: number })
+  | (At<'crash'> & {
+      readonly atMs: number;
+      readonly downMs?: number;
+      /** Turns the crash into the library's fault 'database-restart'. */
+      readonly isOrderly?: true;
+    })
   | (At<'crash-mid-step'> & { readonly afterEffect: number; readonly downMs?: number })
   | (At<'pause'> & { readonly atMs: number; readonly forMs: number })
   | (At<'clock-offset'> & { readonly byMs: number })
@@ -54,12 +59,13 @@ export type Fault =
 export type FaultKind = Fault['kind'];
 
 /**
- * The kinds of faults that a search may draw. 'hang' and 'gateway' are stored as a 'lose' with a symptom, and aren't
- * kinds of `Fault`, because released code may switch over all of those.
+ * The kinds of faults that a search may draw. 'hang' and 'gateway' are stored as a 'lose' with a symptom, and
+ * 'database-restart' as an orderly 'crash'. They aren't kinds of `Fault`, because released code may switch over all of those.
  */
 export type DrawnKind = FaultKind | ConnectionFaultName;
 
 export function drawnKindOf(fault: Fault): DrawnKind {
+  if (fault.kind === 'crash' && fault.isOrderly) return 'database-restart';
   return fault.kind === 'lose' && fault.symptom ? faultNameOf(fault.symptom) : fault.kind;
 }
 
@@ -147,7 +153,9 @@ function inflictOne(fault: Fault, world: Simulation<never>): void {
       world.faultAt(fault.atMs + fault.forMs, () => world.slow(fault.from, fault.to, -fault.byMs));
       return;
     case 'crash':
-      world.faultAt(fault.atMs, () => world.crash(fault.process, fault.downMs));
+      world.faultAt(fault.atMs, () =>
+        world[fault.isOrderly ? 'shutDown' : 'crash'](fault.process, fault.downMs),
+      );
       return;
     case 'crash-mid-step':
       world.crashAfterEffect(fault.process, fault.afterEffect, fault.downMs);
@@ -206,7 +214,7 @@ export function describeFault(fault: Fault): string {
     case 'slow':
       return `link ${fault.from}→${fault.to} slower by ${fault.byMs} ms, ${span(fault)}`;
     case 'crash':
-      return `${fault.process} crashes at ${fault.atMs} ms, ${back(fault.downMs)}`;
+      return `${fault.process} ${fault.isOrderly ? 'shuts down' : 'crashes'} at ${fault.atMs} ms, ${back(fault.downMs)}`;
     case 'crash-mid-step':
       return `${fault.process} crashes in the middle of a step, after its ${ordinal(fault.afterEffect)} send or disk operation, ${back(fault.downMs)}`;
     case 'pause':

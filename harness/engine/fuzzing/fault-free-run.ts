@@ -4,12 +4,12 @@ import { Storm } from '../faults/storm.ts';
 import type { GeneratedLists } from '../guarantee/searching/random-search.ts';
 import { StormPacer } from '../guarantee/system/storm-pacer.ts';
 import { stormWorld } from '../guarantee/system/storm-runs.ts';
-import type { AnySystem } from '../guarantee/system.ts';
-import { play, type RunSoFar, type TimedCall } from '../guarantee/system/system-run.ts';
+import type { AnySystem, TimedCall } from '../guarantee/system.ts';
+import { play, type RunSoFar } from '../guarantee/system/system-run.ts';
 import type { Simulation } from '../simulator/simulation.ts';
 import { runningTimers } from './long-timers.ts';
 import { shrinkPart, type Trial } from './trial.ts';
-import { overlapping, smallWorkload } from './workload.ts';
+import { fromTheStart, smallWorkload } from './workload.ts';
 
 export function faultFreeTrial(
   system: AnySystem,
@@ -17,10 +17,10 @@ export function faultFreeTrial(
 ): Trial {
   const workload = smallWorkload(system, seed, durationMs);
   return {
-    values: [overlapping(workload.values), []],
+    values: [fromTheStart(workload.values), []],
     runSeed: seed,
     events: (values, unseen) => faultFreeEvents(system, durationMs, values, unseen),
-    shrink: () => shrinkPart(workload.shrink(), (calls) => [overlapping(calls), []]),
+    shrink: () => shrinkPart(workload.shrink(), (calls) => [fromTheStart(calls), []]),
   };
 }
 

@@ -4,7 +4,7 @@ import type { FaultPlan } from '../faults/plan.ts';
 import { shapeOf } from '../faults/shape.ts';
 import type { AnySystem } from '../guarantee/system.ts';
 import { crashPoints, EFFECTS } from '../scripted/crashes.ts';
-import { faultNameOf, symptomsFor } from '../simulator/connection-faults.ts';
+import { databasesIn, faultNameOf, symptomsFor } from '../simulator/connection-faults.ts';
 import { CALM_LATENCY_MS } from '../simulator/network.ts';
 import type { Trace, TraceEvent } from '../simulator/trace.ts';
 
@@ -22,6 +22,7 @@ export const SINGLE_FAULTS: readonly string[] = [
   'gateway',
   'delay',
   'crash',
+  'database-restart',
   'partition',
 ];
 
@@ -29,9 +30,11 @@ export const SINGLE_FAULTS: readonly string[] = [
 export function faultPoints(trace: Trace, system: AnySystem, maxFaultMs: number): FaultPoint[] {
   const { faults = [], mayCrash = Object.keys(system.processes) } = system;
   const crashing = faults.includes('crash') ? mayCrash : [];
+  const restarting = faults.includes('database-restart') ? databasesIn(system.processes) : [];
   const delayMs = Math.min(delayMsFor(trace), maxFaultMs);
   return [
     ...crashing.flatMap((id) => idleCrashOf(trace, id)),
+    ...restarting.flatMap((id) => shutdownsOf(trace, id, delayMs)),
     ...(faults.includes('lose') ? messagesOf(trace).map(lossOf) : []),
     ...messagesOf(trace).flatMap((sent) => connectionFaultsOf(sent, faults)),
     ...(faults.includes('delay') ? messagesOf(trace).map((sent) => delayOf(sent, delayMs)) : []),
@@ -87,16 +90,31 @@ function delayOf(sent: Sent, byMs: number): FaultPoint {
   return { plan: [{ kind: 'delay', from, to, nth, byMs }], shape: `late ${shapeOfEffect(sent)}` };
 }
 
-/** A crash in the first lull after a process has answered, when its clients' connections lie idle in their pools. */
-function idleCrashOf(trace: Trace, process: string): FaultPoint[] {
+/** A moment in the first lull after a server has answered, when its clients' connections lie idle in their pools. */
+function firstLullMs(trace: Trace, process: string): number | undefined {
   const sends = messagesOf(trace).filter(({ from }) => from === process);
   const last = sends.find(({ at }, i) => (sends[i + 1]?.at ?? Infinity) > at + 2 * LULL_MS);
-  if (last === undefined || symptomsFor(last.message).length === 0) return [];
+  return last && symptomsFor(last.message).length > 0 ? Math.ceil(last.at + LULL_MS) : undefined;
+}
+
+function idleCrashOf(trace: Trace, process: string): FaultPoint[] {
+  const atMs = firstLullMs(trace, process);
+  if (atMs === undefined) return [];
+  return [{ plan: [{ kind: 'crash', process, atMs, downMs: 1 }], shape: `idle ${process}` }];
+}
+
+/** A database's orderly shutdown while each login or statement is on its way there, and one while its clients are idle. */
+function shutdownsOf(trace: Trace, process: string, downMs: number): FaultPoint[] {
+  const shutDownAt = (ms: number, shape: string): FaultPoint => ({
+    plan: [{ kind: 'crash', process, atMs: Math.ceil(ms), downMs, isOrderly: true }],
+    shape: `shutdown ${shape}`,
+  });
+  const lullMs = firstLullMs(trace, process);
   return [
-    {
-      plan: [{ kind: 'crash', process, atMs: Math.ceil(last.at + LULL_MS), downMs: 1 }],
-      shape: `idle ${process}`,
-    },
+    ...(lullMs === undefined ? [] : [shutDownAt(lullMs, process)]),
+    ...messagesOf(trace)
+      .filter(({ to }) => to === process)
+      .map((sent) => shutDownAt(sent.at, shapeOfEffect(sent))),
   ];
 }
 

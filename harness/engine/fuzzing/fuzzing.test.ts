@@ -1,9 +1,9 @@
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { faultPlans } from '../faults/fault-plans.ts';
 import { Process } from '../simulator/process.ts';
 import { firstRuns } from './first-runs.ts';
 import { fuzzing } from './fuzzing.ts';
-import { runLimitsFor } from './tactics.ts';
+import { type FuzzingOptions, runLimitsFor } from './tactics.ts';
 import { type Check, given } from '../guarantee/given.ts';
 import { collect, safety } from '../guarantee/guarantee.ts';
 import { judge } from '../guarantee/marking/judge.ts';
@@ -67,6 +67,84 @@ test.each([{ budget: 200 }, { runs: 50, storms: 0 }, { runs: 1, storms: 0, quoru
     expect(judge(guarantee, { replay: JSON.parse(JSON.stringify(failing)) }).story).toBe(story);
   },
 );
+
+describe('a stored run', () => {
+  const system = { ...greeters, faults: ['delay', 'duplicate'] } as const;
+  const greeting = (type: string) =>
+    class Typed extends Process<{ type: string }> {
+      override start(): void {
+        if (this.id === 'a') this.broadcast({ type });
+      }
+      receive(message: { type: string }): void {
+        if (message.type === 'hello') this.note('is greeted');
+      }
+    };
+  const saying = (type: string, options: FuzzingOptions) => {
+    const Typed = greeting(type);
+    return guaranteeOf(
+      fuzzing({ ...system, processes: { a: Typed, b: Typed, c: Typed } }, options),
+    );
+  };
+  const ONLY_PLAIN = { runs: 50, storms: 0 };
+
+  test.each([
+    [
+      'plain run',
+      ONLY_PLAIN,
+      2,
+      /fault 1 is impossible now.*hit a message 'hello', and now it hits a message 'hi'/,
+    ],
+    ['quorum storm', { runs: 1, storms: 0, quorumStorms: 200 }, 8, /fault 1 is impossible now/],
+  ])(
+    'names the tactic %s, is refused if it misses, and also plays in the released form',
+    async (tactic, options, lists, miss) => {
+      const guarantee = await saying('hello', options);
+      const { story, failing } = judge(guarantee);
+      expect(failing).toMatchObject({ tactic, values: { length: 2 } });
+      expect(judge(await saying('hi', options), { replay: failing }).unplayable).toMatch(miss);
+
+      const { values, before, runSeed } = failing!;
+      const padding = Array.from({ length: lists - 2 }, () => []);
+      const released = {
+        runSeed,
+        values: [...padding, ...values],
+        before: [...padding.map(() => 0), ...before],
+      };
+      expect(judge(guarantee, { replay: released }).story).toBe(story);
+    },
+  );
+
+  test('is refused if one of its turns misses', async () => {
+    const late = { id: 0, who: 'b', act: 'late', others: [], from: 'a', type: 'hello', of: 0 };
+    const turn = { ...late, did: ["b gets a's 'hello'"] };
+    const replay = { values: [[turn]], before: [1], runSeed: 1, tactic: 'steered run' };
+    expect(judge(await saying('hello', ONLY_PLAIN), { replay }).unplayable).toBeUndefined();
+    expect(judge(await saying('hi', ONLY_PLAIN), { replay }).unplayable).toMatch(
+      /turn 1 is impossible now.*"b gets a's 'hello'" no longer happens/,
+    );
+  });
+});
+
+test('two calls at the same moment are among the first runs', async () => {
+  class Door extends Process<never> {
+    knock(): void {
+      this.note('knocks', { atMs: this.now() });
+    }
+    receive(): void {}
+  }
+  const knocks = fuzzing(
+    {
+      processes: { a: Door, b: Door },
+      calls: { a: { knock: [undefined] }, b: { knock: [undefined] } },
+      faults: ['lose', 'crash'],
+      invariant: (_, history) =>
+        notesIn<{ atMs: number }>(history).filter(({ atMs }) => atMs === 0).length < 2,
+    },
+    { budget: 10 },
+  );
+  const { failing } = judge(await guaranteeOf(knocks), { seed: 5 });
+  expect(failing?.tactic).toBe('simultaneous run');
+});
 
 test('a stored run still plays after a check is added', async () => {
   const first = given(plans, (faults) => void (faults.length > 0 && violated('A fault.')));

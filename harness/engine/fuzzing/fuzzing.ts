@@ -4,28 +4,22 @@
 import { takeEmptyResults } from '../guarantee/system/empty-results.ts';
 import { type Check, type GivenCheck, inSequence } from '../guarantee/given.ts';
 import { randomRuns } from '../guarantee/system/random-runs.ts';
-import type { GeneratedLists } from '../guarantee/searching/random-search.ts';
 import {
   type AnySystem,
   checkKnown,
   type Makers,
-  namesOf,
   refuse,
   type System,
 } from '../guarantee/system.ts';
 import { CONNECTION_FAULTS, explainNeedsFuzz } from '../simulator/connection-faults.ts';
 import { withSettings } from '../simulator/run-settings.ts';
-import { TurnLists } from '../turns/turn-runs.ts';
+import type { Simulation } from '../simulator/simulation.ts';
+import type { Trace } from '../simulator/trace.ts';
 import { checkCounts } from './check-counts.ts';
 import { SearchPlan } from './plan.ts';
-import { replayerOf } from './replay.ts';
-import {
-  COUNTED,
-  type RunLimits,
-  runLimitsFor,
-  type FuzzingOptions,
-  type Tactic,
-} from './tactics.ts';
+import { checkOfStoredRun } from './stored-check.ts';
+import { COUNTED, type RunLimits, runLimitsFor, type FuzzingOptions } from './tactics.ts';
+import { withTargets } from './targets.ts';
 
 /**
  * A property-based test of a system, for `safety` and `liveness`. It takes the same system as the library's `fuzz`, and
@@ -49,34 +43,34 @@ export function fuzzing<P extends Makers, C extends Makers = {}>(
   for (const name of CONNECTION_FAULTS)
     if (system.faults?.includes(name)) refuse(explainNeedsFuzz(name));
   const ownRuns = new SearchPlan(system, { ...options, seed: 0 }).budget;
-  const turnLists = [new TurnLists(namesOf(system))];
 
   // Each search needs a check of its own, because a plan adapts to its earlier runs.
   return inSequence(() => {
     const unseen = new Set(Object.keys(system.sometimes ?? {}));
     let plan: SearchPlan | undefined;
     let hasBudget = false;
+    const worlds = new WeakMap<Trace, Simulation>();
     const check: GivenCheck = {
       kind: 'given',
       system,
       values: plainRuns.values,
-      lists: Array.from({ length: STORED_LISTS / 2 }, () => plainRuns.lists).flat(),
-      listsOf: (stored) =>
-        tacticOf(stored) === 'steered run' ? turnLists : check.lists.slice(-stored.length),
+      lists: Array.from({ length: RESERVED_LISTS / 2 }, () => plainRuns.lists).flat(),
       runs: ownRuns,
       unseen,
       // A test without a budget has coverage percentages that were written for plain runs, so only those count. With a
       // budget, all runs count, because a small budget may include no plain run.
-      countsForCoverage: (stored) => hasBudget || tacticOf(stored) === 'plain run',
-      *chooseRuns(seed, askedRuns) {
+      countsForCoverage: () => hasBudget || plan?.current.tactic === 'plain run',
+      chooseRuns(seed, askedRuns) {
         plan = planFor(system, options, seed, askedRuns);
         hasBudget = (askedRuns ?? options.budget) !== undefined;
-        const runs = plan.runs();
-        for (let next = runs.next(); !next.done;) {
-          const [values, runSeed] = next.value;
-          next = runs.next(yield [toStored(plan.current.tactic, values), runSeed]);
-        }
+        return plan.runs();
       },
+      toStored: (failing, trace) => ({
+        ...failing,
+        values: withTargets(failing.values, trace && worlds.get(trace)),
+        ...(plan && { tactic: plan.current.tactic }),
+      }),
+      forStored: (stored) => checkOfStoredRun(system, options, stored),
       warnings: () => [
         ...takeEmptyResults(system),
         ...(plan?.warnings() ?? []).map((sentence) => ({
@@ -85,12 +79,11 @@ export function fuzzing<P extends Makers, C extends Makers = {}>(
           isTolerated: true,
         })),
       ],
-      run(stored) {
-        const values = stored.slice(-2);
-        const play = () =>
-          plan?.events(values, unseen) ?? replayerOf(tacticOf(stored), system, options)(values);
-        withSettings({ onTimer: plan?.longTimers.onTimer }, () => [...play()]);
-      },
+      run: (values) =>
+        withSettings({ onTimer: plan?.longTimers.onTimer }, () => {
+          for (const { world } of (plan ?? plainRuns).events(values, unseen))
+            if (!worlds.has(world.trace)) worlds.set(world.trace, world);
+        }),
     };
     return [check];
   });
@@ -121,29 +114,5 @@ function planFor(
   );
 }
 
-/**
- * A stored run is an array of lists, such as its calls and its faults, and has no field for its tactic. So empty lists
- * are put in front, until the array's length identifies the tactic.
- */
-const STORED_LENGTHS: Readonly<Record<Tactic, number>> = {
-  'steered run': 1,
-  'plain run': 2,
-  'run without faults': 3,
-  storm: 4,
-  'single fault': 4,
-  'aimed storm': 6,
-  'quorum storm': 8,
-};
 /** The number of lists that this check reserves. The stored runs of a guarantee's later checks begin after them. */
-const STORED_LISTS = 8;
-
-function toStored(tactic: Tactic, values: GeneratedLists): GeneratedLists {
-  return [...Array.from({ length: STORED_LENGTHS[tactic] - values.length }, () => []), ...values];
-}
-
-function tacticOf({ length }: GeneratedLists): Tactic {
-  return (
-    (Object.keys(STORED_LENGTHS) as Tactic[]).find((each) => STORED_LENGTHS[each] === length) ??
-    'storm'
-  );
-}
+const RESERVED_LISTS = 8;

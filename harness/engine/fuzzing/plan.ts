@@ -1,27 +1,30 @@
 // The search behind both `fuzz` and `fuzzing`. It has several tactics (tactics.ts), each of which makes runs in its own
-// way. It plays a run without faults, then single faults, and then interleaves all tactics according to their shares.
-// The order doesn't depend on the budget, so a smaller budget plays the first runs of a larger one. The plan only
+// way. It plays a few runs without faults, then single faults, and then interleaves all tactics according to their
+// shares. The order doesn't depend on the budget, so a smaller budget plays the first runs of a larger one. The plan only
 // chooses runs: its caller plays them, with or without `await`.
 import { DURATION_MS, randomRuns } from '../guarantee/system/random-runs.ts';
 import type { ChosenRuns, GeneratedLists } from '../guarantee/searching/random-search.ts';
 import { StormRuns } from '../guarantee/system/storm-runs.ts';
-import { type AnySystem, replicasOf } from '../guarantee/system.ts';
+import type { AnySystem } from '../guarantee/system.ts';
 import type { RunSoFar } from '../guarantee/system/system-run.ts';
-import { CODES, type Trace } from '../simulator/trace.ts';
 import { faultFreeTrial } from './fault-free-run.ts';
+import { Idleness } from './idleness.ts';
 import { LongTimers } from './long-timers.ts';
+import { ObservedReplication } from './replication.ts';
 import { shrinkTrial } from './shrink.ts';
+import { simultaneousTrials } from './simultaneous-runs.ts';
 import { SingleFaults, type SingleFaultOptions } from './single-faults.ts';
 import { steeredTrials } from './steered-runs.ts';
 import {
   BUDGETS,
   hasExactCounts,
-  type Replication,
+  refuseQuorumStorms,
   type RunLimits,
   runLimitsFor,
   type FuzzingOptions,
   SHARES,
   type Tactic,
+  TACTICS,
 } from './tactics.ts';
 import { drawTrials, type Trial } from './trial.ts';
 
@@ -35,8 +38,6 @@ interface Stream {
   readonly tactic: Tactic;
   readonly trials: Iterator<Trial>;
   played: number;
-  /** Whether any process has been active in one of these runs. A tactic whose runs stay idle is dropped. */
-  hasDoneAnything: boolean;
 }
 
 export class SearchPlan {
@@ -48,12 +49,10 @@ export class SearchPlan {
   readonly longTimers: LongTimers;
   readonly #system: AnySystem;
   readonly #options: PlanOptions & { readonly durationMs: number };
-  readonly #limits: RunLimits;
-  /**
-   * How the replicas work together, as far as the runs have shown. It decides the tactics' shares and the default
-   * budget.
-   */
-  #replication: Replication = 'none';
+  #limits: RunLimits;
+  /** It decides the tactics' shares and the default budget. */
+  readonly #replication: ObservedReplication;
+  readonly #idleness = new Idleness();
   /** The run that `events` has just played to its end. */
   #passedRun: RunSoFar | undefined;
   /** Whether shrinking has to keep every call of the failing run. */
@@ -63,6 +62,7 @@ export class SearchPlan {
     this.#system = system;
     this.#options = { ...options, durationMs: options.durationMs ?? DURATION_MS };
     this.#limits = limits;
+    this.#replication = new ObservedReplication(system);
     this.singleFaults = new SingleFaults(system, this.#options);
     this.longTimers = new LongTimers(this.#options.durationMs);
   }
@@ -70,7 +70,7 @@ export class SearchPlan {
   /** The number of runs that the whole search will have, as far as that's known. */
   get budget(): number {
     if (!hasExactCounts(this.#options))
-      return this.#options.budget ?? this.#options.usualBudget ?? BUDGETS[this.#replication];
+      return this.#options.budget ?? this.#options.usualBudget ?? BUDGETS[this.#replication.kind];
     const limits = {
       ...this.#limits,
       'single fault': this.singleFaults.runsFor(this.#limits['single fault']),
@@ -80,20 +80,16 @@ export class SearchPlan {
 
   /** Yields runs until one fails, and then smaller versions of that one. Play each with `events`. */
   *runs(): ChosenRuns {
-    const tactics = (Object.keys(SHARES) as Tactic[]).filter((each) => this.#limits[each] > 0);
     const streams = new Set<Stream>(
-      tactics.map((tactic) => ({
-        tactic,
-        trials: this.#trialsOf(tactic),
-        played: 0,
-        hasDoneAnything: false,
-      })),
+      TACTICS.map((tactic) => ({ tactic, trials: this.#trialsOf(tactic), played: 0 })),
     );
     for (let stream; (stream = this.#whoseTurn(streams));) {
       const { tactic } = stream;
       const { done, value: trial } = stream.trials.next();
       if (done) {
         streams.delete(stream);
+        // With exact counts, the total is the sum of the limits. Single faults correct their part themselves.
+        if (tactic !== 'single fault') this.#limits = { ...this.#limits, [tactic]: stream.played };
         continue;
       }
       this.current = { ...trial, tactic };
@@ -110,7 +106,6 @@ export class SearchPlan {
       // The caller has given up, as it does for code that's still to be written.
       if (run === undefined) return;
       this.#learnFrom(run, stream);
-      if (this.#hasEnded(stream)) streams.delete(stream);
     }
   }
 
@@ -123,38 +118,47 @@ export class SearchPlan {
 
   /** Sentences about what the search has left untested, to show after a pass. */
   warnings(): readonly string[] {
-    return [...this.singleFaults.warnings, ...this.longTimers.warnings()];
+    return [
+      ...this.singleFaults.warnings,
+      ...this.longTimers.warnings(),
+      ...this.#idleness.warnings(this.#options),
+    ];
   }
 
-  #trialsOf(tactic: Tactic): Iterator<Trial> {
+  /** A tactic's trials. They're only prepared when the first is due, by which time earlier runs have shown the replicas. */
+  *#trialsOf(tactic: Tactic): Generator<Trial> {
     const system = this.#system;
     const options = this.#options;
     const { seed } = options;
-    if (tactic === 'run without faults') return [faultFreeTrial(system, options)].values();
-    if (tactic === 'single fault') return this.singleFaults.trials(this.#limits[tactic]);
-    if (tactic === 'steered run') return steeredTrials(system, options, seed);
+    const { groups } = this.#replication;
+    if (tactic === 'run without faults') return yield faultFreeTrial(system, options);
+    if (tactic === 'simultaneous run') return yield* simultaneousTrials(system, options);
+    if (tactic === 'single fault') return yield* this.singleFaults.trials(this.#limits[tactic]);
+    if (tactic === 'steered run') return yield* steeredTrials(system, options, seed, groups);
     if (tactic === 'plain run') {
       const { values, events } = randomRuns(system, options);
-      return drawTrials(values, events, seed);
+      return yield* drawTrials(values, events, seed);
     }
     const storms = new StormRuns(system, options, () => this.#needsAllCalls);
     if (tactic === 'aimed storm') storms.aim();
-    if (tactic === 'quorum storm') storms.strikeQuorums();
-    return drawTrials(storms, storms.events.bind(storms), seed);
+    if (tactic === 'quorum storm') storms.strikeQuorums(groups);
+    yield* drawTrials(storms, storms.events.bind(storms), seed);
   }
 
   /** The tactic that's furthest behind its share, and so plays next. Undefined when the search is over. */
   #whoseTurn(streams: ReadonlySet<Stream>): Stream | undefined {
     const isCounted = hasExactCounts(this.#options);
     if (!isCounted && this.played >= this.budget) return undefined;
+    const { kind } = this.#replication;
     const roundOf = ({ tactic, played }: Stream) => {
-      if (tactic === 'run without faults') return -Infinity;
-      const headStart = tactic === 'single fault' ? FIRST_SINGLE_FAULTS[this.#replication] : 0;
-      const share = SHARES[tactic][this.#replication];
+      if (!(tactic in SHARES)) return -Infinity;
+      const headStart = tactic === 'single fault' ? FIRST_SINGLE_FAULTS[kind] : 0;
+      const share = SHARES[tactic as keyof typeof SHARES][kind];
       return share === 0 ? Infinity : (played - headStart) / share;
     };
     let next: Stream | undefined;
     for (const each of streams) {
+      if (this.#hasEnded(each)) continue;
       // A tactic without a share only plays to make up an exact count, and steered runs have none of their own.
       if (roundOf(each) === Infinity && (!isCounted || each.tactic === 'steered run')) continue;
       if (!next || roundOf(each) < roundOf(next)) next = each;
@@ -163,49 +167,25 @@ export class SearchPlan {
   }
 
   #learnFrom({ world }: RunSoFar, stream: Stream): void {
+    const { tactic } = stream;
     stream.played++;
-    stream.hasDoneAnything ||= hasActivity(world.trace);
-    if (stream.tactic !== 'steered run') this.longTimers.add(world);
-    if (this.#replication === 'none' && stream.played <= TRIAL_PERIOD)
-      this.#replication = replicationIn(world.trace, replicasOf(this.#system));
+    if (tactic !== 'steered run') this.longTimers.add(world);
+    if (stream.played > TRIAL_PERIOD) return;
+    this.#idleness.add(this.current, world.trace);
+    this.#replication.add(world);
+    if (this.#replication.groups.length > 0) return;
+    if (this.#options.quorumStorms) refuseQuorumStorms();
+    this.#limits = { ...this.#limits, 'quorum storm': 0, 'steered run': 0 };
   }
 
-  #hasEnded({ tactic, played, hasDoneAnything }: Stream): boolean {
-    if (played >= TRIAL_PERIOD && !hasDoneAnything) return true;
+  #hasEnded({ tactic, played }: Stream): boolean {
+    const limit = this.#limits[tactic];
+    if (limit === 0 || (played >= TRIAL_PERIOD && this.#idleness.isIdle(tactic))) return true;
     // Single faults keep to their limit themselves, because it doesn't count their runs without a fault.
-    return tactic !== 'single fault' && played >= this.#limits[tactic];
+    return tactic !== 'single fault' && played >= limit;
   }
 }
 
-function hasActivity(trace: Trace): boolean {
-  for (let at = 0; at < trace.length; at++) if (ACTIVITIES.has(trace.codeAt(at))) return true;
-  return false;
-}
-
-/** Infers from a run's messages whether replicas talk to each other, or are asked by a broadcast. */
-function replicationIn(trace: Trace, replicas: readonly string[]): Replication {
-  if (replicas.length === 0) return 'none';
-  // Responses don't count, because a database that answers several clients in one step would look like a broadcast.
-  const sends = trace
-    .all('send')
-    .filter(
-      ({ from, to, message }) => from !== to && replicas.includes(to) && !Object(message).$response,
-    );
-  const hasBroadcast = sends.some(
-    ({ to, cause }, i) => cause === sends[i - 1]?.cause && to !== sends[i - 1]?.to,
-  );
-  if (sends.some(({ from }) => replicas.includes(from))) return 'peers';
-  return hasBroadcast ? 'quorums' : 'none';
-}
-
-const ACTIVITIES = new Set([
-  CODES.step,
-  CODES.send,
-  CODES.timeout,
-  CODES.write,
-  CODES.append,
-  CODES.note,
-]);
 /**
  * The number of single faults before any random run. A replicated system is built to survive one fault, so it gets few.
  */

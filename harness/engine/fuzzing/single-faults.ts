@@ -10,7 +10,14 @@ import type { RunSoFar } from '../guarantee/system/system-run.ts';
 import { count, countOf, messageOf } from '../simulator/show.ts';
 import { bodyLosses, type FaultPoint, faultPoints } from './fault-points.ts';
 import { shrinkPart, type Trial } from './trial.ts';
-import { type Arrangement, byMethod, type Calls, overlapping, smallWorkload } from './workload.ts';
+import {
+  type Arrangement,
+  byMethod,
+  type Calls,
+  fromTheStart,
+  simultaneous,
+  smallWorkload,
+} from './workload.ts';
 
 interface PlannedRun {
   readonly values: readonly [Calls, FaultPlan];
@@ -76,13 +83,14 @@ export class SingleFaults {
           (all) => spaceCalls(byMethod(all)[nth]?.slice(0, 1) ?? [], 0),
           'alone',
         );
-    yield* this.#runBaseline(overlapping, 'overlapping');
+    yield* this.#runBaseline(fromTheStart, 'overlapping');
     const gapMs = longestCallMs(this.#latestRun) + pauseMs;
     yield* this.#runBaseline((all) => spaceCalls(byMethod(all).flat(), gapMs), 'apart');
     yield* this.#runBaseline(
       (all) => spaceCalls(byMethod(all).toReversed().flat(), gapMs),
       'apart',
     );
+    yield* this.#runBaseline(simultaneous, 'overlapping');
     this.#isAllPlanned = true;
     for (const { trial } of this.#planned.toSorted((a, b) => a.rank - b.rank).slice(0, maxFaults)) {
       this.#tried++;

@@ -1,10 +1,9 @@
 // Steered runs: the adversary of turns/ chooses each timeout, call and delivery of a replicated system. That finds bugs
 // that need several changes of leader, which faults at random times seldom arrange.
 import fc from 'fast-check';
-import { LONG_FAULT_MS } from '../faults/limits.ts';
 import { type RandomRunOptions, workloads } from '../guarantee/system/random-runs.ts';
 import type { GeneratedLists } from '../guarantee/searching/random-search.ts';
-import type { AnySystem, MethodCall } from '../guarantee/system.ts';
+import type { AnySystem, MethodCall, ReplicaGroups } from '../guarantee/system.ts';
 import { play, type RunSoFar } from '../guarantee/system/system-run.ts';
 import { Adversary } from '../turns/adversary.ts';
 import { shrinkTurns } from '../turns/shrink.ts';
@@ -17,20 +16,23 @@ import { byMethod } from './workload.ts';
 
 /**
  * Yields trials without end. The adversary invents a trial's turns while it's first played, and later plays repeat
- * them.
+ * them. Each trial steers one of the `groups`.
  */
 export function* steeredTrials(
   system: AnySystem,
   options: RandomRunOptions,
   seed: number,
+  groups: ReplicaGroups,
 ): Generator<Trial> {
   const seeds = drawFrom(Math.imul(seed, 2 ** 20 + 1));
   const crashes = system.faults?.includes('crash') ?? false;
-  for (;;) {
+  for (let nth = 0; ;) {
     const workload = largeWorkload(system, seeds.integer(0, 2 ** 30));
     for (let left = RUNS_PER_WORKLOAD; left > 0; left--) {
       const runSeed = seeds.integer(0, 2 ** 30);
       const turns: Turn[] = [];
+      const [member] = groups[nth++ % groups.length] ?? [];
+      let firstStage: SystemStage | undefined;
       function* invent(stage: SystemStage): Iterable<Turn> {
         const draw = drawFrom(runSeed);
         const adversary = new Adversary(stage, draw, { crashes });
@@ -39,35 +41,48 @@ export function* steeredTrials(
           yield turn;
         }
       }
-      let isNew = true;
       const events: Trial['events'] = (values, unseen) => {
-        const source = isNew ? invent : undefined;
-        isNew = false;
-        return steeredEvents(system, options, values, unseen, source);
+        if (firstStage) return steeredEvents(system, options, values, unseen);
+        firstStage = new SystemStage(system, options.maxFaultMs, member);
+        return playOn(firstStage, system, invent(firstStage), unseen);
       };
       yield {
         values: [turns],
         runSeed,
         events,
         shrink: () => shrinkPart(shrinkTurns(turns), (fewer) => [fewer]),
+        wasCutShort: () => firstStage?.wasCutShort === true,
       };
     }
   }
 }
 
-/** Plays the turns in `values`, or those of a `source`. The faults never end, so `eventually` isn't judged. */
-export function* steeredEvents(
-  { eventually: _, ...system }: AnySystem,
-  { maxFaultMs = LONG_FAULT_MS }: RandomRunOptions,
-  [turns]: GeneratedLists,
+/** Plays the turns in `values` again. */
+export function steeredEvents(
+  system: AnySystem,
+  { maxFaultMs }: RandomRunOptions,
+  [list]: GeneratedLists,
   unseen?: Set<string>,
-  source?: (stage: SystemStage) => Iterable<Turn>,
 ): Iterable<RunSoFar> {
-  const stage = new SystemStage(system, maxFaultMs);
+  const turns = list as readonly Turn[];
+  // A stored run whose timers were all on time keeps them so, even if the test has come to allow pauses since.
+  const isOnTime = turns.length > 0 && turns.every(({ did, hasLateTimer }) => did && !hasLateTimer);
+  const faults = (system.faults ?? []).filter((name) => name !== 'pause' || !isOnTime);
+  const stage = new SystemStage({ ...system, faults }, maxFaultMs, turns[0]?.who);
+  return playOn(stage, system, turns, unseen);
+}
+
+/** The faults of a steered run never end, so `eventually` isn't judged. */
+function playOn(
+  stage: SystemStage,
+  { eventually: _, ...system }: AnySystem,
+  turns: Iterable<Turn>,
+  unseen?: Set<string>,
+): Iterable<RunSoFar> {
   // The turns are only put into words on demand: most failing runs are just steps of shrinking, and a failure behind an
   // `await` doesn't pass through here.
   stage.world.trace.describeTurns = () => describeTurns(stage);
-  yield* play(system, [], stage.pacerFor(source?.(stage) ?? (turns as Turn[])), unseen);
+  return play(system, [], stage.pacerFor(turns), unseen);
 }
 
 /** The longest of a few generated workloads, because the adversary wastes calls on servers that don't lead. */

@@ -2,9 +2,11 @@
 // the faults that the system's test lists. So a message that a turn leaves out counts as delayed, maybe beyond the
 // run's end. A timer may only be late while its process counts as paused, so it runs out before that process does
 // anything else. If 'pause' isn't among the faults, no timer is late.
+import { LONG_FAULT_MS } from '../faults/limits.ts';
 import type { Draw } from '../faults/lists.ts';
-import { type AnySystem, labelOf, type MethodCall, replicasOf } from '../guarantee/system.ts';
-import type { Pacer, TimedCall } from '../guarantee/system/system-run.ts';
+import { type AnySystem, labelOf, type MethodCall, type TimedCall } from '../guarantee/system.ts';
+import { replicasIn } from '../guarantee/system/replicas.ts';
+import type { Pacer } from '../guarantee/system/system-run.ts';
 import { list } from '../scripted/wording.ts';
 import type { Machine } from '../simulator/machine.ts';
 import type { ProcessId } from '../simulator/process.ts';
@@ -17,7 +19,16 @@ import { makesRequests, type Turn } from '../turns/turn.ts';
 import { describeChanges } from './turn-changes.ts';
 
 export class SystemStage extends TurnExecutor {
+  static readonly #byWorld = new WeakMap<object, SystemStage>();
+
+  /** The stage that steers a simulation. Undefined if it isn't the simulation of a steered run. */
+  static of(world: object): SystemStage | undefined {
+    return SystemStage.#byWorld.get(world);
+  }
+
   readonly seesAnswers = false;
+  /** The places of the turns in which some process had an overdue timer, and so counted as paused. */
+  readonly turnsWithLateTimer = new Set<number>();
   readonly #mayPause: boolean;
   readonly #mayDuplicate: boolean;
   /** When the run ends. The whole run counts as one outage, so it may last no longer than `maxFaultMs`. */
@@ -27,17 +38,27 @@ export class SystemStage extends TurnExecutor {
   #isOver = false;
   #addCall!: (call: TimedCall) => void;
 
-  constructor(system: AnySystem, maxFaultMs: number) {
+  /** Starts the processes. The turns steer the group of replicas that has `member`. */
+  constructor(system: AnySystem, maxFaultMs = LONG_FAULT_MS, member?: ProcessId) {
     const { processes, clients = {}, faults = [], mayCrash = Object.keys(processes) } = system;
+    const world = new Steered({ processes, clients }).boot();
     super(
-      new Steered({ processes, clients }),
-      replicasOf(system),
+      world,
+      replicasIn(world, system).find((group) => group.some((id) => id === member)) ?? [],
       faults.includes('crash') ? mayCrash : [],
     );
+    SystemStage.#byWorld.set(world, this);
     this.#mayPause = faults.includes('pause');
     this.#mayDuplicate = faults.includes('duplicate');
     this.#endMs = maxFaultMs;
     this.#outsiders = this.world.ids.filter((id) => !this.servers.includes(id));
+  }
+
+  /** Whether `maxFaultMs` ended the run before the replicas had exchanged messages in a few turns. */
+  get wasCutShort(): boolean {
+    if (!this.#isOver) return false;
+    const exchanged = this.messages.filter((it) => it.hasArrived && this.servers.includes(it.from));
+    return new Set(exchanged.map(({ turn }) => turn)).size < MIN_USEFUL_TURNS;
   }
 
   /** Returns a `Pacer` that plays these turns, one event for each call of its `step`. */
@@ -175,11 +196,18 @@ export class SystemStage extends TurnExecutor {
       const dueMs = timer ? world.dueMs(timer) : Infinity;
       // The world has events of its own, such as the notice that a connection has broken.
       if (!world.step(Math.min(dueMs, untilMs))) {
-        if (timer === undefined || dueMs >= untilMs) return;
+        if (timer === undefined || dueMs >= untilMs) return this.#noteLateTimer(untilMs);
         world.waitFor(timer);
       }
       yield* this.settle();
     }
+  }
+
+  #noteLateTimer(atMs: number): void {
+    const nth = this.turns.length - 1;
+    if (!this.#mayPause || this.turnsWithLateTimer.has(nth)) return;
+    const timer = this.#firstTimer(this.world.machines);
+    if (timer && this.world.dueMs(timer) < atMs) this.turnsWithLateTimer.add(nth);
   }
 
   #firstTimer(machines: readonly Machine[]): Timer | undefined {
@@ -197,3 +225,5 @@ export class SystemStage extends TurnExecutor {
 const MAX_STEPS = 2_000;
 /** How many of the group's timers run out in a free turn. That's enough for an election and a few heartbeats. */
 const FREE_TIMEOUTS = 4;
+/** The shortest counterexamples have three turns with messages, such as two elections and a write. */
+const MIN_USEFUL_TURNS = 3;

@@ -2,20 +2,19 @@
 // gets. Usually they share one `budget`, but options can also give them exact counts. SEARCHES.md says what each is
 // for.
 import type { RandomRunOptions } from '../guarantee/system/random-runs.ts';
-import { type AnySystem, methodsOf, refuse, replicasOf } from '../guarantee/system.ts';
+import { mayHaveReplicas } from '../guarantee/system/replicas.ts';
+import { type AnySystem, methodsOf, refuse } from '../guarantee/system.ts';
 import { SINGLE_FAULTS } from './fault-points.ts';
+import type { Replication } from './replication.ts';
+import { SIMULTANEOUS_RUNS } from './simultaneous-runs.ts';
+
+/** The tactics that have only a few runs each, which come before all others. */
+export const OPENING_TACTICS = ['run without faults', 'simultaneous run'] as const;
 
 /**
- * How a system's replicas work together. `peers` talk to each other, as in Raft. `quorums` are asked by one broadcast,
- * as Paxos's acceptors are. Copies of a service that only share a database count as `none`.
- */
-export type Replication = 'none' | 'peers' | 'quorums';
-
-/**
- * Each tactic's number of runs in one round of a search. `npm run bench bugs` shows what each finds in a CPU second.
+ * Each other tactic's number of runs in one round of a search. `npm run bench bugs` shows what each finds in a CPU second.
  */
 export const SHARES = {
-  'run without faults': { none: 1, peers: 1, quorums: 1 },
   'single fault': { none: 2, peers: 1, quorums: 1 },
   'plain run': { none: 1, peers: 1, quorums: 1 },
   storm: { none: 4, peers: 6, quorums: 3 },
@@ -24,7 +23,8 @@ export const SHARES = {
   'steered run': { none: 0, peers: 42, quorums: 5 },
 } as const satisfies Record<string, Record<Replication, number>>;
 
-export type Tactic = keyof typeof SHARES;
+export type Tactic = (typeof OPENING_TACTICS)[number] | keyof typeof SHARES;
+export const TACTICS = [...OPENING_TACTICS, ...Object.keys(SHARES)] as readonly Tactic[];
 
 /** The default number of runs. The bugs of a replicated system need more faults in a row, so they're rarer. */
 export const BUDGETS = { none: 3_000, peers: 8_000, quorums: 8_000 } as const;
@@ -47,12 +47,13 @@ export type RunLimits = Readonly<Record<Tactic, number>>;
 
 /**
  * Works out each tactic's limit. It's 0 for a tactic that's turned off, or for which the system lacks what it needs.
+ * Only a run shows whether a system has replicas, so the plan may end the two tactics for replicas later.
  *
  * @throws RuleBroken if the options ask for a tactic that doesn't fit the system
  */
 export function runLimitsFor(system: AnySystem, options: FuzzingOptions): RunLimits {
   const { faults = [] } = system;
-  const hasReplicas = replicasOf(system).length > 0;
+  const hasReplicas = mayHaveReplicas(system);
   const hasCallsAndFaults = methodsOf(system).length > 0 && faults.length > 0;
   const hasQuorums = hasReplicas && (faults.includes('lose') || faults.includes('delay'));
   const hasFaultPoints = faults.some((name) => SINGLE_FAULTS.includes(name));
@@ -73,16 +74,14 @@ export function runLimitsFor(system: AnySystem, options: FuzzingOptions): RunLim
 
   if (aimedStorms > 0 && !hasCallsAndFaults)
     refuse('aimedStorms needs a system with calls and faults.');
-  if (quorumStorms > 0 && !hasQuorums)
-    refuse(
-      "quorumStorms needs three processes of one class, and 'lose' or 'delay' among the faults.",
-    );
+  if (quorumStorms > 0 && !hasQuorums) refuseQuorumStorms();
   if (singleFaults > 0 && !hasFaultPoints)
     refuse(`singleFaults needs one of these faults: ${SINGLE_FAULTS.join(', ')}.`);
   if (system.mayStayDown?.length && storms + aimedStorms === 0)
     refuse('A process only stays down in a storm, so mayStayDown needs { storms } above 0.');
   return {
     'run without faults': isCurrent ? 1 : 0,
+    'simultaneous run': isCurrent && methodsOf(system).length > 0 ? SIMULTANEOUS_RUNS : 0,
     'single fault': singleFaults,
     'plain run': runs,
     storm: storms,
@@ -90,6 +89,13 @@ export function runLimitsFor(system: AnySystem, options: FuzzingOptions): RunLim
     'quorum storm': quorumStorms,
     'steered run': isCurrent && isSteerable ? storms : 0,
   };
+}
+
+/** @throws RuleBroken because the options ask for quorum storms, and the system can't have any */
+export function refuseQuorumStorms(): never {
+  refuse(
+    "quorumStorms needs three processes of one class or the option replicas, and 'lose' or 'delay' among the faults.",
+  );
 }
 
 /** Whether the options count the runs of each tactic, in place of a budget. */

@@ -36,6 +36,8 @@ export interface Trial {
   /** Plays the trial's values, or a shrunk version of them. */
   readonly events: RandomRuns['events'];
   readonly shrink: () => Shrinking;
+  /** After the run: whether it ended before the tactic could do its work, although the processes were active. */
+  readonly wasCutShort?: () => boolean;
 }
 
 /** Yields trials without end, for a tactic whose values a fast-check arbitrary generates and shrinks. */

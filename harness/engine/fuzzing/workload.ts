@@ -1,8 +1,7 @@
-// A workload is the list of client calls in a run. This file picks and arranges the small one that the run without
-// faults and the single faults use. The random tactics draw their own.
+// A workload is the list of client calls in a run. This file picks and arranges the small one that the first runs
+// and the single faults use. The random tactics draw their own.
 import { workloads } from '../guarantee/system/random-runs.ts';
-import type { AnySystem, MethodCall } from '../guarantee/system.ts';
-import type { TimedCall } from '../guarantee/system/system-run.ts';
+import type { AnySystem, MethodCall, TimedCall } from '../guarantee/system.ts';
 import { drawValues } from './trial.ts';
 
 export type Calls = readonly TimedCall[];
@@ -21,9 +20,14 @@ export function smallWorkload(system: AnySystem, seed: number, durationMs: numbe
 }
 
 /** Keeps the calls as close together as they were drawn, but moves them so that the first comes at 0 ms. */
-export function overlapping(calls: Calls): Calls {
+export function fromTheStart(calls: Calls): Calls {
   const firstMs = Math.min(...calls.map(({ atMs }) => atMs));
   return calls.map((call) => ({ ...call, atMs: call.atMs - firstMs }));
+}
+
+/** Moves all calls to 0 ms. Those of one process still come in the order of their list. */
+export function simultaneous(calls: Calls): Calls {
+  return calls.map((call) => ({ ...call, atMs: 0 }));
 }
 
 /** Groups calls into one list for each method of each process. */

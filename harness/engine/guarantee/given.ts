@@ -6,7 +6,8 @@ import type { Exploration } from '../model-checker/exploration.ts';
 import type { Lists } from '../faults/lists.ts';
 import { checkUnusedResult } from '../slips/results.ts';
 import type { Slip } from '../slips/slips.ts';
-import type { ChosenRuns, GeneratedLists } from './searching/random-search.ts';
+import type { Trace } from '../simulator/trace.ts';
+import type { ChosenRuns, StoredLists } from './searching/random-search.ts';
 import type { AnySystem } from './system.ts';
 
 /** How a guarantee is tested: by scripts, by property-based testing, or by model checking. */
@@ -21,10 +22,14 @@ export type Check =
       readonly values: fc.Arbitrary<readonly (readonly object[])[]>;
       /** Lets the check choose and shrink its own runs, in place of `values`. `askedRuns` overrides their number. */
       readonly chooseRuns?: (seed: number, askedRuns: number | undefined) => ChosenRuns;
-      /** Returns the kinds of list in one run, for a check whose runs don't all have the same `lists`. */
-      readonly listsOf?: (values: GeneratedLists) => readonly Lists<object>[];
-      /** Whether a run counts towards the percentages in the guarantee's `covers`. Default: every run counts. */
-      readonly countsForCoverage?: (values: GeneratedLists) => boolean;
+      /** Whether the run that has just been played counts towards the guarantee's `covers`. Default: every run counts. */
+      readonly countsForCoverage?: () => boolean;
+      /** Adds what a replay has to know to the search's counterexample, whose run has left `trace`. */
+      readonly toStored?: (failing: StoredLists, trace: Trace | undefined) => StoredLists;
+      /** Returns the check that plays and describes one stored run, if the runs aren't all of one kind. */
+      readonly forStored?: (stored: StoredLists) => GivenCheck;
+      /** After a replay that has passed: the sentence about a step that it couldn't play as stored, if there is one. */
+      readonly findMissedStep?: () => string | undefined;
       /** Returns warnings about what a search may have left untested, after that search has passed. */
       readonly warnings?: () => readonly Slip[];
       /** Values that are tried before the generated ones. */

@@ -4,7 +4,7 @@
 import type { DrawnKind } from '../faults/plan.ts';
 import type { Operation } from '../linearizability/history.ts';
 import type { Linearizability } from '../linearizability/linearizability.ts';
-import type { ConnectionFaultName } from '../simulator/connection-faults.ts';
+import { type ConnectionFaultName, databasesIn } from '../simulator/connection-faults.ts';
 import type { Maker } from '../simulator/host.ts';
 import { thawed } from '../simulator/plain-data.ts';
 import type { Process, ProcessId } from '../simulator/process.ts';
@@ -14,6 +14,7 @@ import { isLiteral, messageOf, show } from '../simulator/show.ts';
 import { assertionsSoFar } from '../slips/assertion-count.ts';
 import { isProgrammingError } from './system/bugs.ts';
 import { recordEmptyResult } from './system/empty-results.ts';
+import { Unreadable } from './system/unreadable.ts';
 import { locateInvariants, readInvariantResult } from './invariant-result.ts';
 import { Broken, type Evidence } from './verdict.ts';
 
@@ -34,6 +35,11 @@ export interface System<P extends Makers = Makers, C extends Makers = {}> {
   readonly mayCrash?: readonly NoInfer<keyof (P & C) & string>[];
   /** In a storm, one of these may crash and never restart. Those of an inner list may do so together. Default: none. */
   readonly mayStayDown?: readonly OneOrMore<NoInfer<keyof (P & C) & string>>[];
+  /**
+   * The processes that replicate each other, or one such list for each shard. With `[]`, there are none. Default: any
+   * three or more `processes` that are instances of one class.
+   */
+  readonly replicas?: readonly OneOrMore<NoInfer<keyof (P & C) & string>>[];
   /** Safety: must be true after every step. */
   readonly invariant?: Predicate<NoInfer<P & C>>;
   /** Liveness: must be true in the end, when the faults are over. `down` names the processes that are down. */
@@ -48,7 +54,7 @@ export interface System<P extends Makers = Makers, C extends Makers = {}> {
 
 export type Makers = Readonly<Record<ProcessId, Maker<Process<never>>>>;
 export type AnySystem = System<Makers, Makers>;
-/** The faults that can strike any system. 'hang' and 'gateway' need the connections of the library's `fuzz`. */
+/** The faults that can strike any system. The others, such as 'hang', need the connections of the library's `fuzz`. */
 export type FaultName = Exclude<keyof typeof KINDS, ConnectionFaultName>;
 
 /**
@@ -91,7 +97,10 @@ export function checkSystem(system: AnySystem): void {
   checkKnown('process', [...Object.keys(calls), ...mayCrash], namesOf(system));
   if (system.mayCrash !== undefined && faults.includes('crash') !== mayCrash.length > 0)
     refuse("mayCrash needs a name, and 'crash' among the faults. Otherwise nothing crashes.");
+  if (faults.includes('database-restart') && databasesIn(processes).length === 0)
+    refuse("The fault 'database-restart' needs a class from postgres() among the processes.");
   checkStayingDown(system);
+  checkReplicas(system);
   const { sometimes = {}, mayReject = () => false } = system;
   if (
     !isLiteral(Object(sometimes)) ||
@@ -116,6 +125,20 @@ function checkStayingDown(system: AnySystem): void {
   }
 }
 
+function checkReplicas(system: AnySystem): void {
+  const isGroup = (group: unknown) => Array.isArray(group) && group.length >= 2;
+  const { replicas = [] } = system;
+  if (!Array.isArray(replicas) || declaredReplicas(system)?.every(isGroup) === false)
+    refuse(
+      "replicas lists two or more processes, as in ['a', 'b', 'c'], or has such a list for each shard.",
+    );
+  const ids: readonly string[] = replicas.flat();
+  checkKnown('process', ids, Object.keys(system.processes));
+  const repeated = ids.find((id, nth) => ids.indexOf(id) < nth);
+  if (repeated !== undefined)
+    refuse(`replicas names ${repeated} twice, but a process can only be in one group.`);
+}
+
 /** @throws RuleBroken for the first name that isn't known */
 export function checkKnown(noun: string, names: readonly string[], known: readonly string[]): void {
   for (const name of names)
@@ -131,18 +154,13 @@ export function namesOf({ processes, clients }: AnySystem): readonly ProcessId[]
   return Object.keys({ ...processes, ...clients });
 }
 
-/** The largest group of `processes` that run the same code, if it has three or more. Otherwise none. */
-export function replicasOf({ processes }: AnySystem): readonly ProcessId[] {
-  const ids = Object.keys(processes);
-  // Each replica may have a function of its own, such as `() => new Replica(3)`.
-  const classOf = (id: ProcessId) => {
-    const maker = processes[id] as Maker<Process<never>>;
-    return maker.prototype ?? /new [\w$.]+/.exec(String(maker))?.[0] ?? maker;
-  };
-  const [largest = []] = ids
-    .map((id) => ids.filter((other) => classOf(other) === classOf(id)))
-    .toSorted((a, b) => b.length - a.length);
-  return largest.length >= 3 ? largest : [];
+/** The processes of each group replicate each other. A sharded system has a group for each shard. */
+export type ReplicaGroups = readonly (readonly ProcessId[])[];
+
+/** The groups that the system's option `replicas` names. Undefined if it doesn't have that option. */
+export function declaredReplicas({ replicas }: AnySystem): ReplicaGroups | undefined {
+  if (replicas === undefined) return undefined;
+  return (replicas.some((each) => !Array.isArray(each)) ? [replicas] : replicas) as ReplicaGroups;
 }
 
 export function faultKindsOf({ faults = [] }: AnySystem): readonly DrawnKind[] {
@@ -155,6 +173,8 @@ export interface MethodCall {
   readonly method: string;
   readonly argument: unknown;
 }
+
+export type TimedCall = MethodCall & { readonly atMs: number };
 
 /** Each method in `calls`, with its list of arguments, or the arbitrary of one. */
 export function methodsOf({ calls = {} }: AnySystem) {
@@ -197,6 +217,7 @@ export function assertPredicate(
     // clock.
     answer = inCheck('', () => system[name]?.(seen[0] as never, seen[1], seen[2] ?? []));
   } catch (error) {
+    if (error instanceof Unreadable && name === 'invariant') return;
     // A mistake in the test is no counterexample, and neither is a step that's still to do.
     if (isProgrammingError(error)) throw error;
     answer = messageOf(error) || false;
@@ -214,7 +235,12 @@ export function recordCoverage(
   [processes, history]: Parameters<typeof assertPredicate>[2],
 ): void {
   for (const name of unseen) {
-    const answer: unknown = inCheck('', () => sometimes?.[name]?.(processes as never, history));
+    let answer: unknown;
+    try {
+      answer = inCheck('', () => sometimes?.[name]?.(processes as never, history));
+    } catch (error) {
+      if (!(error instanceof Unreadable)) throw error;
+    }
     if (answer === true) unseen.delete(name);
     else if (answer) refuse(`sometimes ${show(name)} has to return true or false.`);
   }
@@ -233,6 +259,7 @@ const OPTIONS = [
   'faults',
   'mayCrash',
   'mayStayDown',
+  'replicas',
   'invariant',
   'eventually',
   'sometimes',
@@ -249,4 +276,5 @@ const KINDS = {
   clock: ['clock-offset', 'clock-drift', 'clock-step'],
   hang: ['hang'],
   gateway: ['gateway'],
+  'database-restart': ['database-restart'],
 } as const satisfies Record<string, readonly DrawnKind[]>;

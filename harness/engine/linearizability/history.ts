@@ -16,6 +16,11 @@ export interface Operation {
   readonly invokedAt: number;
   /** The time of the response. Without it, the operation is *pending*: it may have happened, or not. */
   readonly respondedAt?: number | undefined;
+  /** When the call failed, and with what. It stays pending, because it may still take effect. */
+  readonly rejectedAt?: number | undefined;
+  readonly error?: unknown;
+  /** When the client crashed, if the call was still waiting then. Such a call stays pending, too. */
+  readonly crashedAt?: number | undefined;
 }
 
 /** A history that no run can have produced. The message says which operation is wrong, and why. */

@@ -6,7 +6,7 @@ import { Host, type Maker, makeProcess, type World } from '../simulator/host.ts'
 import type { Process, ProcessId } from '../simulator/process.ts';
 import { RuleBroken } from '../simulator/rule-broken.ts';
 import { show } from '../simulator/show.ts';
-import { sentToNobody } from '../simulator/event-loop.ts';
+import { sentToNobody } from '../simulator/process-names.ts';
 import type { Call, UntimedEvent } from './exploration.ts';
 import { restoreFields } from './fields.ts';
 

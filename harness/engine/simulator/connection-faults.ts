@@ -1,8 +1,9 @@
-// The faults 'hang' and 'gateway'. Both lose a message of HTTP or PostgreSQL, and differ from a plain loss, which resets
-// the connection, in what the client then sees. The library's transports act that out.
+// The faults that only the library's connections can have. 'hang' and 'gateway' lose a message of HTTP or PostgreSQL,
+// and differ from a plain loss, which resets the connection, in what the client then sees. In the same way,
+// 'database-restart' is a crash of PostgreSQL whose clients get other errors. The library's transports act that out.
 import { CODES, type Trace } from './trace.ts';
 
-export const CONNECTION_FAULTS = ['hang', 'gateway'] as const;
+export const CONNECTION_FAULTS = ['hang', 'gateway', 'database-restart'] as const;
 export type ConnectionFaultName = (typeof CONNECTION_FAULTS)[number];
 
 export const GATEWAY_STATUSES = [502, 503, 429] as const;
@@ -36,19 +37,37 @@ export function symptomOf(why: unknown): Symptom | undefined {
   return SYMPTOMS.find((symptom) => describeSymptom(symptom) === why);
 }
 
-/** How often each fault has struck in a run. Each strike is one of the trace's `lose` entries. */
+/** How often each fault has struck in a run. Each strike is one of the trace's `lose` or `crash` entries. */
 export function countConnectionFaults(trace: Trace): Record<ConnectionFaultName, number> {
-  const counts = { hang: 0, gateway: 0 };
+  const counts = { hang: 0, gateway: 0, 'database-restart': 0 };
   for (let at = 0; at < trace.length; at++) {
     const symptom = trace.codeAt(at) === CODES.lose && symptomOf(trace.dataAt(at));
     if (symptom) counts[faultNameOf(symptom)]++;
+    if (isOrderlyShutdown(trace, at)) counts['database-restart']++;
   }
   return counts;
 }
 
+/** Whether this entry of a trace is the shutdown with which a 'database-restart' begins. */
+export function isOrderlyShutdown(trace: Trace, at: number): boolean {
+  return trace.codeAt(at) === CODES.crash && Object(trace.dataAt(at)).isOrderly === true;
+}
+
+/** The key of a static field that marks the class of a process as a PostgreSQL database. */
+export const IS_DATABASE = Symbol('is a database');
+
+/** The names of the processes whose classes come from the library's `postgres()`. */
+export function databasesIn(processes: Readonly<Record<string, object>>): readonly string[] {
+  return Object.keys(processes).filter((id) => IS_DATABASE in processes[id]!);
+}
+
 /** The sentence for a test that lists one of these faults where there are no connections. */
 export function explainNeedsFuzz(name: ConnectionFaultName): string {
-  const targets = name === 'hang' ? 'HTTP and PostgreSQL' : 'HTTP';
+  const targets = {
+    hang: 'HTTP and PostgreSQL',
+    gateway: 'HTTP',
+    'database-restart': 'PostgreSQL',
+  }[name];
   return `The fault '${name}' strikes ${targets}, which only the library's fuzz simulates, so take it out of faults.`;
 }
 

@@ -17,7 +17,7 @@ import { RuleBroken } from './rule-broken.ts';
 import { settings } from './run-settings.ts';
 import { beginStep, countLine, isTooMany, repeatingPlace, Runaway } from './runaway.ts';
 import { show } from './show.ts';
-import { isThenable } from './thenable.ts';
+import { handlerResults, isThenable } from './thenable.ts';
 import type { EngineRemark } from './trace.ts';
 
 /** A Process class, or a function that makes one (for roles that need a constructor argument). */
@@ -51,6 +51,8 @@ export interface World {
 export class Host implements Surroundings {
   /** The process itself. Undefined until it's built, and while it's down. */
   instance: Process | undefined;
+  /** The class of the latest instance, which stays known while the process is down. */
+  builtClass: { readonly name: string } | undefined;
   #isRunning = false;
   /** Counts for the running handler, to catch endless loops: its messages, and all its calls that act on the world. */
   #sends = 0;
@@ -98,6 +100,7 @@ export class Host implements Surroundings {
     this.callbacks = this.receiver = undefined;
     this.run('the constructor', () => {
       this.instance = construct(() => makeProcess(this.#maker), this) as Process;
+      this.builtClass = this.instance.constructor;
       this.handler = 'start()';
       continueHandler(this, this.handler);
       return this.instance.start();
@@ -177,8 +180,8 @@ export class Host implements Surroundings {
   #leave(returned: unknown): void {
     if (returned !== undefined && isThenable(returned)) {
       if (settings.awaits !== true) refusePromise(returned, this.handler);
-      // This starts a lazy query, whose failure is then an unhandled rejection of the process.
-      void Promise.resolve(returned);
+      // This starts a lazy query, whose failure is then an error of the process.
+      handlerResults.add(Promise.resolve(returned));
     }
     if (running.broken !== undefined) throw running.broken;
     leaveHandler();

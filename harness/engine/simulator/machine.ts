@@ -37,6 +37,8 @@ export class Machine extends Host {
   crashes = 0;
   /** The trace index of the last crash. */
   crashed = NO_CAUSE;
+  /** How long the last crash keeps it down. Undefined if no restart is planned. */
+  downMs: number | undefined;
   /** A copy of its fields after the last step, if changes are being recorded. */
   fields: FieldCopies | undefined;
   readonly timers = new Timers();

@@ -55,6 +55,18 @@ export function packageIn(
   return at && name ? { name, at } : undefined;
 }
 
+/**
+ * The innermost lines of a stack apart from Node and the harness, with their functions: `save() at app.ts:3:7`. A line
+ * in a package begins with the package's name.
+ */
+export function placesIn(stack: string | undefined): readonly string[] {
+  return framesIn(stack, /^node:|<anonymous>/).map(({ name, at }) => {
+    const place = relativePath(at)?.replace(/.*node_modules\//, '');
+    const [method] = /[\w$#]+$/.exec(name) ?? [];
+    return method ? `${method}() at ${place}` : `${place}`;
+  });
+}
+
 /** The innermost line of a stack that's in an exercise's tests or checks: `exercises/01-name/checks/runs.ts:12`. */
 export function checkLineIn(stack: string | undefined): string | undefined {
   return allFramesIn(stack).map(checkLineOf).find(Boolean);

@@ -30,7 +30,7 @@ export function words(event: TraceEvent, trace?: Trace): string {
     case 'start':
       return 'starts';
     case 'crash':
-      return 'crashes';
+      return event.isOrderly ? 'shuts down' : 'crashes';
     case 'restart':
       return 'restarts';
     case 'pause':

@@ -74,6 +74,10 @@ export interface Turn {
   readonly calls?:
     | readonly { readonly id: ProcessId; readonly method: string; readonly argument: unknown }[]
     | undefined;
+  /** In a stored steered run: the events that the turn brought about, in words. A replay has to have them, too. */
+  readonly did?: readonly string[] | undefined;
+  /** In a stored steered run: a timer was overdue in this turn, which takes the fault 'pause'. */
+  readonly hasLateTimer?: true | undefined;
 }
 
 /** A turn, free or not, is cut at a disk operation, or the server that does the operation crashes there. */

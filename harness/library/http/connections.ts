@@ -9,6 +9,7 @@ import { RandomStream } from '../../engine/simulator/random.ts';
 import { RuleBroken } from '../../engine/simulator/rule-broken.ts';
 import { settings } from '../../engine/simulator/run-settings.ts';
 import { running } from '../../engine/simulator/running.ts';
+import { handlerResults } from '../../engine/simulator/thenable.ts';
 import { type ServiceMessage, nextRequestId } from '../service.ts';
 import { NOTICE_MS, Transport } from '../transport.ts';
 import type { FetchFailure } from './failures.ts';
@@ -117,7 +118,7 @@ export class Connections extends Transport<Connection> {
 
   protected received(connection: Connection, { $response, $part = 0 }: Message): void {
     if ($response) this.#receivePart(connection, $part);
-    else if (!connection.hasArrived) void this.#answer(connection);
+    else if (!connection.hasArrived) handlerResults.add(this.#answer(connection));
   }
 
   #receivePart(connection: Connection, index: number): void {

@@ -5,6 +5,7 @@ import type { Machine } from '../../engine/simulator/machine.ts';
 import { RuleBroken } from '../../engine/simulator/rule-broken.ts';
 import { culprit, running } from '../../engine/simulator/running.ts';
 import { messageOf } from '../../engine/simulator/show.ts';
+import { handlerResults } from '../../engine/simulator/thenable.ts';
 import { isBug } from '../../engine/guarantee/system/bugs.ts';
 import { Connections } from './connections.ts';
 import { fromListener } from './listener.ts';
@@ -35,7 +36,7 @@ function listen(connections: Connections, app: App | Promise<App>): void {
   if (isFastify(app)) return listen(connections, listenerOf(app));
   if (!(app instanceof Promise)) return connections.listen(behindParser(serverOf(app)));
   connections.listen(async () => 'connection refused');
-  void app.then((ready) => listen(connections, ready));
+  handlerResults.add(app.then((ready) => listen(connections, ready)));
 }
 
 function isFastify(app: unknown): app is Fastify {

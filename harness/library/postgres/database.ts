@@ -3,6 +3,7 @@ import { once } from 'node:events';
 import { fileURLToPath } from 'node:url';
 import { serialize } from 'node:v8';
 import { MessageChannel, receiveMessageOnPort, Worker } from 'node:worker_threads';
+import { Unreadable } from '../../engine/guarantee/system/unreadable.ts';
 import { Runaway } from '../../engine/simulator/runaway.ts';
 import { warnings } from '../test-lifecycle.ts';
 import type { KeeperOrder, KeeperReport } from './real/keeper.ts';
@@ -25,7 +26,10 @@ export class Database {
    * The cached results of `rows`, because invariants ask after every step, but few steps commit anything. A result that
    * depends on the clock is only valid at `onlyAtMs`.
    */
-  readonly #rows = new Map<string, { rows: readonly object[]; onlyAtMs: number | undefined }>();
+  readonly #rows = new Map<
+    string,
+    { rows: readonly object[] | 'locked'; onlyAtMs: number | undefined }
+  >();
   /** The keys of cached results about locks and other server state, which any statement may change. */
   readonly #fleetingKeys: string[] = [];
   #version = 0;
@@ -52,7 +56,7 @@ export class Database {
     if ('error' in report) throw new Error(report.error);
     keeper.unref();
     keeper.channel?.unref();
-    const database = new Database(keeper, { driver, url: report.url });
+    const database = new Database(keeper, { driver, ...report });
     await once(database.#thread, 'message');
     database.#thread.unref();
     return database;
@@ -94,7 +98,10 @@ export class Database {
     return reply.value as never;
   }
 
-  /** The committed rows that an invariant's query finds at the virtual time `nowMs`, from the cache if possible. */
+  /**
+   * The committed rows that an invariant's query finds at the virtual time `nowMs`, from the cache if possible.
+   * @throws Unreadable while a transaction has locked one of its tables against readers
+   */
   rows(sql: string, parameters: readonly unknown[], nowMs: number): object[] {
     const key = parameters.length > 0 ? sql + serialize(parameters).toString('latin1') : sql;
     let found = this.#rows.get(key);
@@ -106,10 +113,12 @@ export class Database {
         ),
       );
       const { rows, readsClock, readsServerState } = this.ask('rows', sql, parameters, nowMs);
-      if (readsServerState) this.#fleetingKeys.push(key);
+      if (readsServerState || rows === 'locked') this.#fleetingKeys.push(key);
       found = { rows, onlyAtMs: readsClock ? nowMs : undefined };
       this.#rows.set(key, found);
     }
+    if (found.rows === 'locked')
+      throw new Unreadable("rows() can't read a table that an open transaction has locked.");
     return found.rows.map((row) => ({ ...row }));
   }
 

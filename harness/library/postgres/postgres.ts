@@ -2,18 +2,20 @@
 // and seed, and takes the snapshot from which each run starts. In a run, a statement goes from `pg` through socket.ts
 // and the simulated network (sessions.ts) to database.ts, and from there to the real server (real/).
 import { checkKnown, refuse } from '../../engine/guarantee/system.ts';
+import { IS_DATABASE } from '../../engine/simulator/connection-faults.ts';
 import type { Machine } from '../../engine/simulator/machine.ts';
 import { Process, type ProcessId } from '../../engine/simulator/process.ts';
 import { running } from '../../engine/simulator/running.ts';
 import { messageOf } from '../../engine/simulator/show.ts';
 import { whereIn } from '../../engine/simulator/stack.ts';
 import { shorten } from '../../engine/text/wrap.ts';
-import { dateOf, EPOCH_MS } from '../stand-ins/stand-ins.ts';
+import { dateOf, EPOCH_MS, withDateAtEpoch } from '../stand-ins/stand-ins.ts';
 import { withRoleCalls } from './created-roles.ts';
 import { Database } from './database.ts';
 import { divertDrivers, onlyReaching } from './divert-driver.ts';
 import { findDriver } from './driver.ts';
 import { adviceOnPrivileges, withMigrationRole } from './migration-role.ts';
+import { withStandIns } from './real/stand-ins.ts';
 import { DatabaseSessions } from './sessions.ts';
 
 /** SQL, or a function that connects to the new database at this URL. */
@@ -84,25 +86,18 @@ export async function postgres(
   };
 }
 
-/** Whether one of a system's processes comes from `postgres`. */
-export function hasPostgres({
-  processes,
-}: {
-  readonly processes: Record<string, object>;
-}): boolean {
-  return Object.values(processes).some((maker) => IS_DATABASE in maker);
-}
-
-const IS_DATABASE = Symbol('is a database');
-
 async function setUp(
   database: Database,
   setups: Record<string, Setup>,
   rewrite = (sql: string) => sql,
 ): Promise<void> {
   for (const [name, setup] of Object.entries(setups)) {
+    // A function gets the simulation's clock, both in JavaScript and in its SQL. With the real one, a migration's
+    // timestamps would lie in the future of every run.
     if (typeof setup === 'function')
-      await onlyReaching(database.url, setup, rewrite).catch((error: unknown) => {
+      await withDateAtEpoch(() =>
+        onlyReaching(database.url, setup, (sql) => withStandIns(rewrite(sql))),
+      ).catch((error: unknown) => {
         const where = error instanceof Error && whereIn(error.stack);
         // The error isn't attached as a cause, because Node would print all of pg's fields below the sentence.
         throw new Error(

@@ -2,28 +2,22 @@
 // message, so faults can delay or lose it. When a statement arrives, the real server runs it (see database.ts), and
 // either answers or reports which sessions block it. Everything that takes time happens here, in virtual time:
 // timeouts, deadlock detection, and the moment between a write and its automatic commit.
-import { refuse } from '../../engine/guarantee/system.ts';
-import { symptomOf } from '../../engine/simulator/connection-faults.ts';
+import { isOrderlyShutdown, symptomOf } from '../../engine/simulator/connection-faults.ts';
 import type { Machine } from '../../engine/simulator/machine.ts';
 import { CUT, LOST } from '../../engine/simulator/network.ts';
 import { Runaway } from '../../engine/simulator/runaway.ts';
 import { running } from '../../engine/simulator/running.ts';
 import { warnings } from '../test-lifecycle.ts';
+import type { SimulationFeatures } from '../kept-run.ts';
 import { type ServiceMessage, nextRequestId } from '../service.ts';
 import { NOTICE_MS, Transport } from '../transport.ts';
 import { dateOf, EPOCH_MS } from '../stand-ins/stand-ins.ts';
 import { type Database, warnOf } from './database.ts';
 import type { StatementOutcome } from './real/scheduler.ts';
+import { CANCELLED, IDLE_TOO_LONG, loginErrorWhileDown, SHUT_DOWN } from './server-errors.ts';
 import { unsimulatedIn } from './sql.ts';
-import {
-  bytesOf,
-  errorFrame,
-  errorIn,
-  type Frame,
-  type Statement,
-  statementIn,
-  WELCOME,
-} from './wire.ts';
+import type { UnknownNames } from './unknown-names.ts';
+import { bytesOf, errorIn, type Frame, type Statement, statementIn, WELCOME } from './wire.ts';
 import { answerText, withoutValues } from './wording.ts';
 
 export type ConnectionFailure = `connection ${'refused' | 'reset' | 'timed out' | 'closed'}`;
@@ -79,12 +73,16 @@ export class DatabaseSessions extends Transport<Exchange> {
   readonly #databases = new Map<Machine, Database>();
   readonly #all: DatabaseSession[] = [];
   readonly #preciseSql: boolean;
+  readonly #startsUpSlowly: boolean;
+  readonly #unknownNames: UnknownNames;
   /** Whether an answer had the seed's `now()`, which lacks microseconds because all kept runs share the seed. */
   #hasSentSeedTime = false;
 
-  constructor(preciseSql: boolean) {
+  constructor({ preciseSql, startsUpSlowly }: SimulationFeatures, unknownNames: UnknownNames) {
     super();
-    this.#preciseSql = preciseSql;
+    this.#preciseSql = preciseSql === true;
+    this.#startsUpSlowly = startsUpSlowly === true;
+    this.#unknownNames = unknownNames;
   }
 
   /** Whether the run has a database, and is played with `preciseSql`. */
@@ -188,10 +186,8 @@ export class DatabaseSessions extends Transport<Exchange> {
       if ('blockers' in outcome) this.#wait(exchange, outcome);
       else if ('awaitsCommit' in outcome) this.#commitLater(exchange);
       else {
-        if (outcome.couldNotRace)
-          warnOf(
-            'race with a text that writes and commits by itself (send BEGIN and COMMIT apart)',
-          );
+        if (outcome.couldNotRace) warnings.add(ONE_STEP_WARNING);
+        if (outcome.hasChangedSchema) this.#unknownNames.expect();
         this.#answer(exchange, outcome.answer, answerText(outcome.answer));
         if (outcome.idleTimeoutMs > 0) this.#endWhenIdle(exchange, outcome.idleTimeoutMs);
       }
@@ -215,9 +211,13 @@ export class DatabaseSessions extends Transport<Exchange> {
     exchange.state = 'answered';
     exchange.answer = answer;
     this.#hasSentSeedTime ||= answer.some(({ body }) => SEED_TIME.test(body));
-    // A loop that catches all errors would hide these, and never do its work.
     const code = errorIn(answer)?.code ?? '';
-    if (MISTAKE.test(code)) refuse(`${client.id}'s statement ${exchange.id} can't work: ${type}.`);
+    if (exchange.statement)
+      this.#unknownNames.judge(exchange.statement.sql, code, {
+        client: client.id,
+        id: exchange.id,
+        type,
+      });
     if (BAD_VALUE.test(code))
       warnings.add(
         `Warning: ${server.id} has refused a value of ${client.id} with the error ${code}.`,
@@ -236,7 +236,7 @@ export class DatabaseSessions extends Transport<Exchange> {
     if (`${exchange.blockers}` === `${blockers}`) return;
     exchange.blockers = blockers;
     if (/\b(lock|statement)_timeout\b/i.test(exchange.statement?.sql ?? ''))
-      warnOf('timeout that is set in the text that waits (send SET apart)');
+      warnings.add(LATE_TIMEOUT_WARNING);
     const holders = new Set(blockers.map((each) => this.#all[each]?.client.id));
     server.remark(`${client.id}'s ${id} waits for a lock of ${[...holders].join(' and ')}`);
     const cancel = (afterMs: number, why: keyof typeof CANCELLED, isDue: () => boolean) =>
@@ -297,7 +297,8 @@ export class DatabaseSessions extends Transport<Exchange> {
       if (session.client.index === index && session.socket) this.hangUp(session);
       if (session.server.index !== index || session.onServer === 'unknown') continue;
       session.onServer = 'closed';
-      this.#fail(session, 'connection closed', NOTICE_MS);
+      const isOrderly = isOrderlyShutdown(this.world.trace, session.server.crashed);
+      this.#fail(session, 'connection closed', NOTICE_MS, isOrderly ? SHUT_DOWN : undefined);
       if (session.latest?.state === 'running') session.latest.state = 'over';
     }
   }
@@ -308,9 +309,12 @@ export class DatabaseSessions extends Transport<Exchange> {
     exchange.state = 'over';
     const { session, statement } = exchange;
     const isRefused = why !== LOST && statement === undefined;
+    const loginError =
+      isRefused && this.#startsUpSlowly && loginErrorWhileDown(session.server, this.world);
     if (symptomOf(why) === 'hang') session.isHung = true;
     else if (session.socket === undefined) this.hangUp(session);
     else if (why === CUT) this.#fail(session, 'connection timed out', PARTITION_TIMEOUT_MS);
+    else if (loginError) this.#fail(session, 'connection closed', NOTICE_MS, loginError);
     else this.#fail(session, isRefused ? 'connection refused' : 'connection reset', NOTICE_MS);
   }
 
@@ -327,7 +331,8 @@ export class DatabaseSessions extends Transport<Exchange> {
     const { client, server, latest } = session;
     const isThere = () => session.socket !== undefined && !session.isHung;
     const isAnswered = failure === 'connection closed' && latest?.answer !== undefined;
-    const label = `${server.id}${isAnswered ? '' : ` ${latest?.id}`}: ${failure}`;
+    const reason = lastWords ? ` with ${answerText([lastWords])}` : '';
+    const label = `${server.id}${isAnswered ? '' : ` ${latest?.id}`}: ${failure}${reason}`;
     this.#after(afterMs, client, label, isThere, () => {
       if (lastWords) session.socket?.receive(bytesOf([lastWords]));
       session.socket?.fail(failure);
@@ -349,8 +354,6 @@ export class DatabaseSessions extends Transport<Exchange> {
 const COMMIT_MS = 5;
 /** The epoch, as the server writes it in any time zone. */
 const SEED_TIME = /(2024-01-01|2023-12-31) \d\d:\d\d:00(?!\.)/;
-/** The SQLSTATE codes of syntax errors and unknown names, but neither "already exists" nor "permission denied". */
-const MISTAKE = /^42(?!501|P0[467]|701|710|723)/;
 /** The SQLSTATE codes of a value that doesn't fit its type, or is missing. */
 const BAD_VALUE = /^(22|23502)/;
 /**
@@ -360,13 +363,8 @@ const BAD_VALUE = /^(22|23502)/;
 const PARTITION_TIMEOUT_MS = 10_000;
 /** PostgreSQL's default. A statement that has waited so long looks for a cycle, and gives way if it's in one. */
 const DEADLOCK_TIMEOUT_MS = 1_000;
-const CANCELLED = {
-  deadlock: errorFrame('40P01', 'deadlock detected'),
-  lock_timeout: errorFrame('55P03', 'canceling statement due to lock timeout'),
-  statement_timeout: errorFrame('57014', 'canceling statement due to statement timeout'),
-};
-const IDLE_TOO_LONG = errorFrame(
-  '25P03',
-  'terminating connection due to idle-in-transaction timeout',
-  'FATAL',
-);
+// These warnings only say what wasn't tested, because the SQL may be a package's, which people can't change.
+const ONE_STEP_WARNING =
+  "Warning: a query string that writes and commits by itself runs as one step here, so races within it weren't tested.";
+const LATE_TIMEOUT_WARNING =
+  'Warning: a query string sets a timeout and then waits for a lock. That timeout has no effect here, so the wait may last longer than on a real server.';

@@ -31,15 +31,55 @@ export function codeOf(sql: string): string {
 /** Why a process can't send this statement, and what to do instead. */
 export function whyRefused(sql: string): string | undefined {
   const code = codeOf(sql);
-  return REFUSED.find(([pattern]) => pattern.test(code))?.[1];
+  const [, change] = STATEMENT_THAT_CHANGES_SERVER.exec(code) ?? [];
+  return change ? explainServerChange(change) : REFUSED.find(([it]) => it.test(code))?.[1];
 }
 
-/** Matches code that reaches beyond its own database. */
-const CHANGES_SERVER =
-  /(^|;)\s*((create|alter|drop)\s+(database|role|user|group|system|tablespace|subscription)|(drop|reassign)\s+owned|(grant|revoke|comment)\b[^;]*\bon\s+database)\b/i;
+/** Why a statement that begins with these words, such as `create role`, is refused. */
+export function explainServerChange(words: string): string {
+  const name = words.replaceAll(/\s+/g, ' ').toUpperCase();
+  return `this ${name} changes the server beyond the test's database, so it couldn't be undone after the run. Move it to the schema of postgres()`;
+}
+
+/** The code of the error that `withGuardedBlocks` raises. It's that of a cancelled query, which `WHEN OTHERS` can't catch. */
+const GUARD_CODE = '57014';
+const GUARD_PREFIX = 'kata refuses ';
+
+/**
+ * Makes a `DO` block fail just before it would change the server. Its text alone can't tell, because such a statement
+ * usually has a condition, such as that a role doesn't exist yet.
+ */
+export function withGuardedBlocks(sql: string): string {
+  const guard = (before: string, _: string, change: string) =>
+    `${before} raise using errcode = '${GUARD_CODE}', message = '${GUARD_PREFIX}${change}'; `;
+  return mapSql(sql, String, (quoted, codeBefore) =>
+    quoted.startsWith('$') && /\bdo\s*(language\s+plpgsql\s*)?$/i.test(codeBefore)
+      ? quoted.replaceAll(CHANGE_OF_SERVER_IN_BLOCK, guard)
+      : quoted,
+  );
+}
+
+/** The first words of the statement that a guard of `withGuardedBlocks` has stopped, if that's what this error is. */
+export function stoppedByGuard(error: { code: string; message: string }): string | undefined {
+  const isOurs = error.code === GUARD_CODE && error.message.startsWith(GUARD_PREFIX);
+  return isOurs ? error.message.slice(GUARD_PREFIX.length) : undefined;
+}
+
+/** Matches the first words of a statement that reaches beyond its own database. A GRANT without ON makes a member of a role. */
+const CHANGES_SERVER = [
+  String.raw`(?:create|alter|drop)\s+(?:database|role|user(?!\s+mapping)|group|system|tablespace|subscription)\b`,
+  String.raw`(?:drop|reassign)\s+owned\b`,
+  String.raw`(?:grant|revoke)\b(?:(?![^;]*\bon\b)|(?=[^;]*\bon\s+(?:database|tablespace|parameter)\b))`,
+  String.raw`(?:comment|security\s+label)\b(?=[^;']*\bon\s+(?:database|tablespace|role)\b)`,
+].join('|');
+const STATEMENT_THAT_CHANGES_SERVER = new RegExp(String.raw`(?:^|;)\s*(${CHANGES_SERVER})`, 'i');
+/** Matches the place before such a statement in PL/pgSQL, also if an EXECUTE has it in a string. */
+const CHANGE_OF_SERVER_IN_BLOCK = new RegExp(
+  String.raw`(?:;|\b(?:begin|then|else|loop)\b)(?=((?:\s|--.*|/\*[^]*?\*/)*(?:execute\s+(?:format\s*\(\s*)?(?:'|\$\w*\$)\s*)?)(${CHANGES_SERVER}))`,
+  'gi',
+);
 
 const REFUSED: readonly (readonly [RegExp, string])[] = [
-  [CHANGES_SERVER, 'it changes the server, and not only the database of the test'],
   [/(^|;)\s*copy\b/i, "COPY can't be simulated. Use INSERT or SELECT"],
   [/(^|;)\s*prepare\s+transaction\b/i, 'a prepared transaction would outlive its run'],
   [/(^|;)\s*(vacuum|analy[sz]e)\b/i, 'the statistics of VACUUM or ANALYZE would outlive their run'],
@@ -54,9 +94,11 @@ export function unsimulatedIn(
 ): string | undefined {
   if (/(^|;)\s*listen\b/i.test(codeOf(sql))) return 'LISTEN (it hears nothing)';
   const [time] = TIME_IN_WORDS.exec(`${sql} '${parameters.join("' '")}'`) ?? [];
-  if (time) return `${time} as a time (write now() without quotes)`;
+  if (time) return `${time} as a time (unlike now(), it reads the real clock)`;
   const [, keyword] = KEYWORD_IN_EXECUTE.exec(sql) ?? [];
-  return keyword ? `${keyword} in EXECUTE (write now())` : UNSIMULATED.exec(sql)?.[0];
+  return keyword
+    ? `${keyword} in EXECUTE (unlike now(), it reads the real clock)`
+    : UNSIMULATED.exec(sql)?.[0];
 }
 
 /** The server parses these with its real clock, in code that no catalog can replace. */

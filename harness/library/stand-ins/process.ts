@@ -1,10 +1,12 @@
 // Stand-ins for parts of Node's `process` object during a test. `process.exit()` crashes only the simulated process
-// that calls it, and each simulated process has its own listeners for signals and 'exit'.
+// that calls it, and each simulated process has its own listeners for signals, 'exit' and
+// 'unhandledRejection'.
 import { EventEmitter } from 'node:events';
 import { syncBuiltinESMExports } from 'node:module';
 import type { Machine } from '../../engine/simulator/machine.ts';
 import { RuleBroken } from '../../engine/simulator/rule-broken.ts';
 import { culprit, inHandler, running } from '../../engine/simulator/running.ts';
+import { messageOf } from '../../engine/simulator/show.ts';
 import { refusal, captureCallSite } from '../outside.ts';
 import type { TimerCallback } from './timers.ts';
 import { isSimulated } from './stand-ins.ts';
@@ -61,6 +63,14 @@ export async function turnEventLoop(): Promise<void> {
 let isTurning = false;
 /** Saved when this module loads, because a test may install fake timers. */
 const realImmediate = setImmediate;
+
+/** Passes a rejection to the running process's own listeners for 'unhandledRejection'. Returns false if it has none. */
+export function emitUnhandledRejection(error: unknown, promise: Promise<unknown>): boolean {
+  const machine = running.host as Machine;
+  if (emitter().listenerCount('unhandledRejection') === 0) return false;
+  machine.remark(`its listener gets an unhandled rejection: ${messageOf(error)}`);
+  return emitter().emit('unhandledRejection', error, promise);
+}
 
 /** Returns a method of `process` that calls `simulated` while a simulated handler runs, and otherwise the real one. */
 function inHandlers(name: string, simulated: TimerCallback): TimerCallback {

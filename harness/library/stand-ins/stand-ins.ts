@@ -1,7 +1,7 @@
 // Replaces Node's sources of nondeterminism (clocks, timers, random numbers and the thread pool) with stand-ins that
 // use the simulation's virtual time and seed. The replacements are installed for good when this file is imported, but
 // each only takes effect while a simulated process runs in `fuzz`. All other callers get the real function.
-import { AsyncResource } from 'node:async_hooks';
+import { AsyncLocalStorage, AsyncResource } from 'node:async_hooks';
 import nodeCrypto from 'node:crypto';
 import fs from 'node:fs';
 import { syncBuiltinESMExports } from 'node:module';
@@ -12,6 +12,7 @@ import { refuse } from '../../engine/guarantee/system.ts';
 import '../../engine/simulator/forbid-clock-and-random.ts';
 import type { Machine } from '../../engine/simulator/machine.ts';
 import { running } from '../../engine/simulator/running.ts';
+import { handlerResults } from '../../engine/simulator/thenable.ts';
 import { allowSyncResources } from '../outside.ts';
 import { CODECS, codecStream } from './compression.ts';
 import { outputWriters } from './output.ts';
@@ -38,19 +39,36 @@ const host = (): Machine => running.host as Machine;
 export const EPOCH_MS = Date.UTC(2024, 0);
 /** What `Date.now()` says on a machine. */
 export const dateOf = (machine: Machine): number => EPOCH_MS + Math.floor(machine.now());
-const now = (): number => dateOf(host());
+const now = (): number => (isSimulated() ? dateOf(host()) : EPOCH_MS);
 const monotonicMs = (): number => host().now() - host().clock.offsetMs;
 const randomBelow = (n: number): number => Math.floor(host().random() * n);
 
+/** Prepares a test outside any process. For `prepare` and all that it begins, `Date` stands still where runs begin. */
+export async function withDateAtEpoch(prepare: () => Promise<void>): Promise<void> {
+  const scope = new AsyncLocalStorage<boolean>();
+  epochScopes.add(scope);
+  try {
+    await scope.run(true, prepare);
+  } finally {
+    // On Node 20, a storage slows every promise down until then.
+    scope.disable();
+    epochScopes.delete(scope);
+  }
+}
+
+const epochScopes = new Set<AsyncLocalStorage<boolean>>();
+const hasVirtualDate = (): boolean =>
+  isSimulated() || (epochScopes.size > 0 && [...epochScopes].some((scope) => scope.getStore()));
+
 function queueOwnedMicrotask(call: TimerCallback, ...args: unknown[]): void {
-  void Promise.resolve().then(() => call(...args));
+  handlerResults.add(Promise.resolve().then(() => void call(...args)));
 }
 
 /** The simulated queue of `process.nextTick`, which `Awaits` drains. The promise's owner is the callback's process. */
 export const ticks: { readonly promise: Promise<unknown>; readonly run: () => void }[] = [];
 
 function nextTick(call: TimerCallback, ...args: unknown[]): void {
-  const run = () => void new Promise((resolve) => resolve(call(...args)));
+  const run = () => void handlerResults.add(new Promise((resolve) => resolve(void call(...args))));
   ticks.push({ promise: Promise.resolve(), run: AsyncResource.bind(run) });
 }
 
@@ -107,10 +125,11 @@ function randomUUID(): string {
 export function replace(
   owner: object,
   standIns: Record<string, (...args: never[]) => unknown>,
+  applies = isSimulated,
 ): void {
   for (const [key, simulated] of Object.entries(standIns)) {
     const value = new Proxy(Reflect.get(owner, key) as TimerCallback, {
-      apply: (real, self, args) => Reflect.apply(isSimulated() ? simulated : real, self, args),
+      apply: (real, self, args) => Reflect.apply(applies() ? simulated : real, self, args),
     });
     Reflect.set(owner, key, value);
   }
@@ -132,7 +151,7 @@ replace(promises.scheduler, {
   yield: () => promiseTimers.setImmediate(undefined),
 });
 replace(AbortSignal, { timeout: timeoutSignal });
-replace(Date, { now });
+replace(Date, { now }, hasVirtualDate);
 replace(performance, { now: monotonicMs });
 replace(process.hrtime, { bigint: () => BigInt(Math.round(monotonicMs() * 1e6)) });
 replace(process, { hrtime, uptime: () => monotonicMs() / 1e3, nextTick });
@@ -167,10 +186,10 @@ for (const [name, codecs] of Object.entries(CODECS)) {
 const GuardedDate = Date;
 globalThis.Date = new Proxy(Date.prototype.constructor as DateConstructor, {
   construct: (real, args, target) =>
-    isSimulated()
+    hasVirtualDate()
       ? Reflect.construct(real, args.length > 0 ? args : [now()], target)
       : Reflect.construct(GuardedDate, args, target),
-  apply: () => (isSimulated() ? new Date().toString() : GuardedDate()),
+  apply: () => (hasVirtualDate() ? new Date().toString() : GuardedDate()),
 });
 const { timeOrigin } = performance;
 Object.defineProperty(performance, 'timeOrigin', {

@@ -6,6 +6,7 @@ import type { Trace } from '../../engine/simulator/trace.ts';
 import { plural } from '../../engine/text/plural.ts';
 import { shorten, wrap } from '../../engine/text/wrap.ts';
 import { EPOCH_MS } from '../stand-ins/stand-ins.ts';
+import { abridge } from './abridge.ts';
 import { withConnectionClues } from './connection-clues.ts';
 import type { Exchanges } from './exchanges.ts';
 import { foldRepeats, type RankedRow, RANKS, type MarkedFailure } from './folding.ts';
@@ -134,13 +135,6 @@ function withShortDates(text: string): string {
     const ms = Number(digits) - EPOCH_MS;
     return ms >= 0 && ms < DAY_MS ? `@${ms}` : digits;
   });
-}
-
-/** Cuts from the middle, because a statement's conditions and locks are at its end. */
-function abridge(text: string, letters: number): string {
-  if (text.length <= letters) return text;
-  const head = Math.floor(letters / 3);
-  return `${text.slice(0, head)}…${text.slice(head + 1 - letters)}`;
 }
 
 interface Layout {

@@ -7,7 +7,7 @@ import { randomInt } from 'node:crypto';
 import { join } from 'node:path';
 import { blockWhile } from '../../../base/platform/signals.js';
 import type { Live } from '../../../engine/contracts/live.ts';
-import { sentToNobody } from '../../../engine/simulator/event-loop.ts';
+import { sentToNobody } from '../../../engine/simulator/process-names.ts';
 import { Host, type World } from '../../../engine/simulator/host.ts';
 import { inOrder } from '../../../engine/simulator/message-fields.ts';
 import type { ProcessId } from '../../../engine/simulator/process.ts';

@@ -5,12 +5,21 @@ import { NODE, row } from '../bench.ts';
 import { billing } from './billing.ts';
 import { cache } from './cache.ts';
 import { chain } from './chain.ts';
+import { counter } from './counter.ts';
 import { failover } from './failover.ts';
 import type { PlantedProtocol } from './protocol.ts';
 import { queue } from './queue.ts';
 import { raft } from './raft.ts';
 
-export const PROTOCOLS: readonly PlantedProtocol[] = [raft, queue, cache, failover, chain, billing];
+export const PROTOCOLS: readonly PlantedProtocol[] = [
+  raft,
+  queue,
+  cache,
+  failover,
+  chain,
+  billing,
+  counter,
+];
 
 /**
  * Measures how many planted bugs `fuzz` finds. Returns false if a right version fails, or if any version ends with an

@@ -20,7 +20,7 @@ import { PROTOCOLS } from './index.ts';
 import { SOLUTIONS } from './solutions.ts';
 
 type Column = Tactic | 'all';
-const COLUMNS: readonly Column[] = [...(Object.keys(SHARES) as Tactic[]).slice(1), 'all'];
+const COLUMNS: readonly Column[] = [...(Object.keys(SHARES) as Tactic[]), 'all'];
 
 /** Prints how many bugs of each protocol a tactic finds within `seconds` each, and its finds per CPU second. */
 export async function compareTactics(
@@ -73,7 +73,7 @@ export function findBug(system: AnySystem, column: Column, seed: number, maxSeco
     Object.fromEntries(limits) as RunLimits,
   );
   return runExclusively(findBug, async (cleanUp) => {
-    const player = new Player(system, featuresFor(undefined));
+    const player = new Player(system, featuresFor(system));
     cleanUp(standIn(), player.watch());
     let startNs = readCpuNs();
     const seconds = () => (readCpuNs() - startNs) / 1e9;

@@ -19,15 +19,16 @@ export function findImpossibleStep(
 ): string | undefined {
   if (values.slice(check.lists.length).some(({ length }) => length > 0)) return OTHER_CHECK;
   const processIds = (failure?.trace ?? worlds.last)?.processes ?? [];
-  const steps = (check.listsOf?.(values) ?? check.lists).flatMap((list, nth) =>
+  const steps = check.lists.flatMap((list, nth) =>
     (values[nth] ?? []).map((item, index) => ({ list, nth, item, index })),
   );
   for (const { list, item, index } of steps) {
     const why = list.whyImpossible(item, processIds);
     if (why !== undefined) return impossibleStep(list.noun, index, why);
   }
+  if (failure === undefined) return check.findMissedStep?.();
   // Only the check itself can tell that some steps are invalid. It then reports a mistake in the test (`slip`).
-  const complaint = failure?.slip;
+  const complaint = failure.slip;
   if (complaint === undefined) return undefined;
   // That complaint has no index. The step to blame is the last of the shortest prefix that gets the same complaint.
   const isPrefixRejected = (nth: number, length: number) => {

@@ -15,6 +15,12 @@ export interface FoundFailure {
   readonly failure: RunFailure;
 }
 
+/** A failing run as plain data, from which it can be played again. */
+export interface StoredLists extends Omit<FoundFailure, 'failure'> {
+  /** If `fuzzing` found it: the kind of run, such as 'storm'. */
+  readonly tactic?: string;
+}
+
 /**
  * Yields the runs to try. A `yield` returns the run's failure if that run is now the shortest counterexample, and
  * otherwise undefined.

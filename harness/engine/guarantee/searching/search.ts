@@ -13,10 +13,11 @@ import { restoreBuiltIns } from '../language/built-ins.ts';
 import { notCovered, undeclared } from './coverage.ts';
 import { type Check, type GivenCheck, partsOf } from '../given.ts';
 import type { Guarantee } from '../guarantee.ts';
-import { type FoundFailure, RandomSearch, type GeneratedLists } from './random-search.ts';
+import { type GeneratedLists, RandomSearch, type StoredLists } from './random-search.ts';
 import { checkUnusedResult } from '../../slips/results.ts';
 import { usage } from '../../slips/usage.ts';
 import { noteSlip, recordSlip, refuseSlip, SlipError } from '../../slips/slips.ts';
+import { scheduleOf } from './schedule.ts';
 import { shareRuns } from './share-runs.ts';
 import { beginCovering, covered as cover } from '../situations.ts';
 import { findImpossibleStep, impossibleStep, OTHER_CHECK } from './impossible-step.ts';
@@ -46,7 +47,7 @@ export interface SearchOptions {
 }
 
 /** The shrunk counterexample, as plain data: everything needed to run it again. */
-export interface Failing extends Omit<FoundFailure, 'failure'> {
+export interface Failing extends StoredLists {
   /** If the model checker found it: its steps. The lists are then empty. */
   readonly route?: Route;
 }
@@ -136,7 +137,8 @@ function tryCheck(guarantee: Guarantee, seed: number, options: SearchOptions): S
     values: replay.values.slice(skipped),
     before: replay.before.slice(skipped),
   };
-  const result = tryReplay(guarantee, parts[nth] as GivenCheck, own, options);
+  const part = parts[nth] as GivenCheck;
+  const result = tryReplay(guarantee, part.forStored?.(own) ?? part, own, options);
   return { ...result, failing: result.failing && replay };
 }
 
@@ -362,7 +364,7 @@ function tryGenerated(
     const failure = runCheckOnce(id, () => check.run(values), runSeed);
     runs++;
     fatalFailure = undeclared(id, covers, coveredNow);
-    if (check.countsForCoverage?.(values) ?? true) {
+    if (check.countsForCoverage?.() ?? true) {
       countedRuns++;
       for (const name of coveredNow) if (Object.hasOwn(counts, name)) (counts[name] as number)++;
     }
@@ -392,10 +394,9 @@ function tryGenerated(
   // Try the counterexample with the usual seed, so that a bug gets the same report whichever run found it.
   if (searching.found) searching.passes(searching.found.values, USUAL_SEED, play);
   const last = searching.found;
-  const failing =
-    fatalFailure === undefined && last !== undefined
-      ? { values: last.values, runSeed: last.runSeed, before: last.before }
-      : undefined;
+  const shrunk = last && { values: last.values, runSeed: last.runSeed, before: last.before };
+  const stored = shrunk && (check.toStored?.(shrunk, last.failure.trace) ?? shrunk);
+  const failing = fatalFailure === undefined ? stored : undefined;
   const rerun = () => runCheckOnce(id, () => check.run(last?.values ?? []), last?.runSeed);
   const found = withStateChanges(last?.failure, rerun);
   return {
@@ -407,37 +408,11 @@ function tryGenerated(
     runs,
     failsAfterExamples:
       failing !== undefined && examples.length > 0 && (firstFailing ?? 0) > examples.length,
-    schedule: scheduleOf(check, found, failing),
+    schedule: scheduleOf((failing && check.forStored?.(failing)) ?? check, found, failing),
     covered: counts,
     failing,
     rerun: failing && rerun,
   };
-}
-
-/** Describes a counterexample's lists for the report: each one's length before shrinking, and its items after. */
-export function scheduleOf(
-  check: Pick<GivenCheck, 'lists' | 'listsOf'>,
-  failure: RunFailure | undefined,
-  failing: Failing | undefined,
-): readonly ScheduleList[] {
-  // Code that couldn't even be called fails with any schedule.
-  const uncalled = failure?.how === 'error' && failure.trace === undefined;
-  if (failing === undefined || uncalled) return [];
-  if (failure?.trace?.describeTurns) failure.trace.turns = failure.trace.describeTurns();
-  const turns = failure?.trace?.turns?.map(({ text }, i) => `${i + 1}. ${text}`);
-  return (check.listsOf?.(failing.values) ?? check.lists).map((list, i) => ({
-    noun: list.noun,
-    before: failing.before[i] ?? 0,
-    after:
-      turns ??
-      inTime(failing.values[i] ?? []).map((item) => list.describe(item, failure?.trace?.processes)),
-  }));
-}
-
-/** Steps and faults in the order in which they happen. Those without a time come first. */
-function inTime(items: readonly object[]): readonly object[] {
-  const at = (item: object) => ('atMs' in item ? Number(item.atMs) : 0);
-  return items.toSorted((a, b) => at(a) - at(b));
 }
 
 /** For a check with `workPerRun`: the runs that any code gets, and the work for shrinking, which takes about a second. */

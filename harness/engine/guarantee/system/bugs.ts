@@ -21,12 +21,6 @@ export function isProgrammingError(error: unknown): boolean {
   return name !== 'TypeError' || !NETWORK_FAILURES.includes((error as Error).message);
 }
 
-/** Whether a failure message, such as "alice threw TimeoutError: …", is about an error that `mayReject` could allow. */
-export function describesAllowableError(failureMessage: string): boolean {
-  const [found, name, message] = / threw (?:(\w+)[^:]*: (.*))?/.exec(failureMessage) ?? [];
-  return found !== undefined && !isBug({ name, message, constructor: { name } });
-}
-
 /** An error's name and that of its class. They differ for Jest's failed assertions. */
 function errorNames(error: unknown): readonly string[] {
   const { name, constructor } = Object(error) as Error;

@@ -2,12 +2,12 @@
 // processes may disagree, such as the end of an outage. A bug like a stale read only shows if a call comes just then,
 // and random times seldom hit that window. So the generated calls are held back until the fault injector
 // (faults/aimed-faults.ts) asks for some.
+import type { TimedCall } from '../system.ts';
 import type { CallSelection } from '../../faults/aimed-faults.ts';
 import type { Draw } from '../../faults/lists.ts';
 import type { Storm } from '../../faults/storm.ts';
 import type { Simulation } from '../../simulator/simulation.ts';
 import { StormPacer } from './storm-pacer.ts';
-import type { TimedCall } from './system-run.ts';
 
 type Calls = readonly TimedCall[];
 type AddCall = (call: TimedCall) => void;

@@ -5,6 +5,7 @@ import { faultPlans } from '../../faults/fault-plans.ts';
 import { Lists } from '../../faults/lists.ts';
 import { type FaultPlan, lengthOf, withLength } from '../../faults/plan.ts';
 import { simulate } from '../../faults/simulate.ts';
+import { databasesIn } from '../../simulator/connection-faults.ts';
 import { takeEmptyResults } from './empty-results.ts';
 import type { GivenCheck } from '../given.ts';
 import {
@@ -16,8 +17,9 @@ import {
   methodsOf,
   namesOf,
   type System,
+  type TimedCall,
 } from '../system.ts';
-import { play, type RunSoFar, type TimedCall } from './system-run.ts';
+import { play, type RunSoFar } from './system-run.ts';
 
 type CallsAndFaults = Parameters<GivenCheck['run']>[0];
 
@@ -52,6 +54,7 @@ export function randomRuns<P extends Makers, C extends Makers = {}>(
     processes: namesOf(system),
     kinds: faultKindsOf(system),
     mayCrash,
+    databases: databasesIn(system.processes),
     untilMs: Math.min(untilMs, maxFaultMs),
   });
   const describeCall = (call: TimedCall) => `${call.id}.${labelOf(call)} at ${call.atMs} ms`;

@@ -22,6 +22,7 @@ import {
   withLength,
 } from '../../faults/plan.ts';
 import { Storm } from '../../faults/storm.ts';
+import { databasesIn } from '../../simulator/connection-faults.ts';
 import { Simulation } from '../../simulator/simulation.ts';
 import { AimedPacer, HeldCalls } from './held-calls.ts';
 import {
@@ -33,8 +34,8 @@ import {
 } from './random-runs.ts';
 import type { GeneratedLists } from '../searching/random-search.ts';
 import { MANY_STEPS, StormPacer } from './storm-pacer.ts';
-import { type AnySystem, faultKindsOf, replicasOf } from '../system.ts';
-import { play, type RunSoFar, type TimedCall } from './system-run.ts';
+import { type AnySystem, faultKindsOf, type ReplicaGroups, type TimedCall } from '../system.ts';
+import { play, type RunSoFar } from './system-run.ts';
 
 type Calls = readonly TimedCall[];
 /** Yields smaller runs, and is told of each whether it still fails. */
@@ -55,8 +56,8 @@ export class StormRuns extends fc.Arbitrary<GeneratedLists> {
   readonly #total = { ms: 1_000, steps: 100, storms: 1 };
   /** Counts which kinds of step are rare. Setting it selects the strategy `AimedFaults`. */
   #stepFrequency: StepFrequency | undefined;
-  /** The processes that form quorums. Setting them selects the strategy `BareMajorities`. */
-  #replicas: readonly string[] | undefined;
+  /** The groups of processes that form quorums. If there are any, the strategy is `BareMajorities`. */
+  #replicaGroups: ReplicaGroups = [];
 
   constructor(
     system: AnySystem,
@@ -76,14 +77,14 @@ export class StormRuns extends fc.Arbitrary<GeneratedLists> {
     this.#stepFrequency = new StepFrequency();
   }
 
-  /** Switches to quorum storms, in which a broadcast reaches only a bare majority of the replicas. */
-  strikeQuorums(): void {
-    this.#replicas = replicasOf(this.#system);
+  /** Switches to quorum storms. In each, the broadcasts to one of these groups reach only a bare majority of it. */
+  strikeQuorums(groups: ReplicaGroups): void {
+    this.#replicaGroups = groups;
   }
 
   override generate(random: fc.Random): fc.Value<GeneratedLists> {
     const draw = drawWith((min, max) => random.nextInt(min, max));
-    if (this.#replicas)
+    if (this.#replicaGroups.length > 0)
       return this.#generateStretched(random, draw, QUORUM_STEPS, draw.pick([1, 2, 4]));
     if (this.#stepFrequency) return this.#generateAimed(random, draw);
     const isCheap = this.#total.steps < CHEAP_STEPS * this.#total.storms;
@@ -149,11 +150,12 @@ export class StormRuns extends fc.Arbitrary<GeneratedLists> {
       draw,
       kinds: faultKindsOf(this.#system),
       mayCrash,
+      databases: databasesIn(this.#system.processes),
       mayStayDown: mayStayDown.length > 0 ? [draw.pick(mayStayDown)].flat() : [],
       affordableMs: this.#virtualMsForSteps(steps),
       maxFaultMs: this.#maxFaultMs,
     };
-    const replicas = this.#replicas;
+    const replicas = this.#replicaGroups[this.#total.storms % this.#replicaGroups.length];
     if (replicas)
       return new Nemesis(world, options, new BareMajorities(world, { ...options, replicas }));
     if (held && this.#stepFrequency) {

@@ -41,6 +41,14 @@ export class Backend {
     this.#socket.end(bytesOf([{ type: 'X', body: '' }]));
   }
 
+  /** Like `end`, and resolves when the server has closed the connection. */
+  async close(): Promise<void> {
+    if (this.#socket.destroyed) return;
+    const closed = new Promise((resolve) => this.#socket.once('close', resolve));
+    this.end();
+    await closed;
+  }
+
   #read(chunk: Buffer): void {
     const bytes = this.#unread.length > 0 ? Buffer.concat([this.#unread, chunk]) : chunk;
     const frames = framesIn(bytes);

@@ -8,10 +8,14 @@ import { DROP_CREATED_ROLES } from '../created-roles.ts';
 import { connect } from '../driver.ts';
 import { dropRoles } from '../migration-role.ts';
 import { startServer, type Undo } from './server.ts';
+import { templateOf } from './template.ts';
 
 /** The parent's one message: the path of `pg`, and the server's URL, or undefined for a throwaway server. */
 export type KeeperOrder = { readonly driver: string; readonly url: string | undefined };
-export type KeeperReport = { readonly url: string } | { readonly error: string };
+/** The answer: the URLs of the scratch database, and of the database through which it was made. */
+export type KeeperReport =
+  | { readonly url: string; readonly server: string }
+  | { readonly error: string };
 
 /** The first version of PostgreSQL that has `drop database … with (force)`. */
 const MIN_VERSION = 13;
@@ -25,7 +29,8 @@ const ended = new Promise((resolve) => {
 const [order] = (await once(process, 'message')) as [KeeperOrder];
 let failure: string | undefined;
 try {
-  await tell({ url: await createDatabase(order.url ?? (await startServer(undos))) });
+  const server = order.url ?? (await startServer(undos));
+  await tell({ url: await createDatabase(server), server });
   await ended;
 } catch (error) {
   failure = (error as Error).message;
@@ -62,7 +67,9 @@ async function createDatabase(server: string): Promise<string> {
   if (order.url !== undefined)
     undos.push(async () => {
       const admin = await connect(order.driver, server);
-      await admin.query(`drop database ${name} with (force)`);
+      // Each of the two may be in the midst of being made from the other, and a drop waits for that to end.
+      for (const each of [name, templateOf(name), name])
+        await admin.query(`drop database if exists ${each} with (force)`);
       // A migration that hasn't come to its end leaves the roles of `withMigrationRole`.
       await admin.query(dropRoles(name));
       await admin.query(DROP_CREATED_ROLES);

@@ -3,21 +3,21 @@
 // statements that it has affected, because a commit in one session may unblock others. The comment on `Scheduler`
 // explains how races for locks are avoided.
 import type { PgClient } from '../driver.ts';
-import { codeOf, SETS_CUSTOM_SETTING } from '../sql.ts';
 import {
-  errorIn,
-  type Frame,
-  query,
-  reportIn,
-  type Statement,
-  valuesIn,
-  withSql,
-} from '../wire.ts';
+  codeOf,
+  explainServerChange,
+  SETS_CUSTOM_SETTING,
+  stoppedByGuard,
+  withGuardedBlocks,
+} from '../sql.ts';
+import { errorIn, type Frame, query, reportIn, type Statement, withSql } from '../wire.ts';
 import type { Backend } from './backend.ts';
 import type { DatabaseClock } from './clock.ts';
-import type { SchemaFacts } from './schema.ts';
+import { kindOfLoneWrite } from './lone-write.ts';
+import { afterChange, type SchemaFacts } from './schema.ts';
 import { CHANGES_SCHEMA, WRITES } from './snapshot.ts';
-import { TICKS, TIMEOUTS, withStandIns } from './stand-ins.ts';
+import { TICKS, withStandIns } from './stand-ins.ts';
+import { type Timeouts, timeoutsOf } from './timeouts.ts';
 
 /** A statement, with its connection's settings, and the time and the seed that the simulation gives it. */
 export interface StatementJob extends Statement {
@@ -26,9 +26,6 @@ export interface StatementJob extends Statement {
   readonly seed: number;
 }
 
-/** A session's statement, lock and idle-in-transaction timeouts. With 0, a timeout is off. */
-type Timeouts = Readonly<Record<'statementMs' | 'lockMs' | 'idleMs', number>>;
-
 /** What became of a session's statement: it has its answer, awaits its automatic commit, or waits for locks. */
 export type StatementOutcome = { readonly session: number } & (
   | {
@@ -36,6 +33,8 @@ export type StatementOutcome = { readonly session: number } & (
       readonly idleTimeoutMs: number;
       /** The text wrote and committed in one step, so its races weren't tested. That gets a warning. */
       readonly couldNotRace: boolean;
+      /** Whether any statement of this run has changed the schema. */
+      readonly hasChangedSchema: boolean;
     }
   | { readonly awaitsCommit: true }
   | { readonly blockers: readonly number[]; readonly timeouts: Timeouts }
@@ -61,8 +60,9 @@ interface Session {
    * Set for a write outside a transaction. We wrap such a write in a transaction, so that other statements can run
    * before it commits. `result` holds its answer until then.
    */
-  loneWrite?: { result?: readonly Frame[] } | undefined;
+  loneWrite?: { readonly kind: 'rows' | 'schema'; result?: readonly Frame[] } | undefined;
   hasUncommittedWrites?: boolean;
+  hasUncommittedDdl?: boolean;
 }
 
 /**
@@ -78,7 +78,9 @@ export class Scheduler {
   readonly written = new Set<string>();
   /** Grows whenever the committed rows may have changed. */
   version = 0;
-  #schema!: SchemaFacts;
+  /** Whether a statement has changed the schema, even if that was rolled back. Only a new database undoes that. */
+  hasChangedSchema = false;
+  schema!: SchemaFacts;
   /** False for a run that was kept before version 0.6.0, which had whole milliseconds and no race between lone writes. */
   #isPrecise = true;
   readonly #admin: PgClient;
@@ -104,9 +106,10 @@ export class Scheduler {
 
   /** Begins a run, once the last one's sessions are closed and its tables are restored. */
   async reset(schema: SchemaFacts, isPrecise: boolean): Promise<void> {
-    this.#schema = schema;
+    this.schema = schema;
     this.#isPrecise = isPrecise;
     this.written.clear();
+    this.hasChangedSchema = false;
     this.version++;
     await this.#clock.reset(isPrecise);
   }
@@ -117,12 +120,14 @@ export class Scheduler {
     session.job = job;
     session.nowUs = await this.#advanceClock(job.nowMs);
     session.hasCustomSetting ||= SETS_CUSTOM_SETTING.test(job.sql);
+    this.hasChangedSchema ||= UNANNOUNCED_DDL.test(codeOf(job.sql));
     session.setsTimeouts ||= job.frames.some(
       ({ type, body }) => (this.#isPrecise || type !== 'B') && /_timeout/i.test(body),
     );
     if (session.backend.status === 'I') {
       session.beganUs = session.nowUs;
-      if (this.#isPrecise && isLoneWrite(job.sql, this.#schema)) session.loneWrite = {};
+      const kind = this.#isPrecise ? kindOfLoneWrite(job.sql, this.schema) : undefined;
+      session.loneWrite = kind && { kind };
     }
     await this.#attempt(session);
     return this.#wakeOthers();
@@ -163,6 +168,19 @@ export class Scheduler {
     await Promise.all([...this.#sessions.values()].map((session) => this.#release(session)));
   }
 
+  /** Closes all sessions and all connections to the server, except the admin's. */
+  async disconnect(): Promise<void> {
+    await this.closeAll();
+    await Promise.all([...this.#idle.values()].flat().map((backend) => backend.close()));
+    this.#idle.clear();
+  }
+
+  /** Whether a session holds or awaits a lock that even keeps readers out, as ALTER TABLE does. */
+  async isLockingOutReaders(): Promise<boolean> {
+    const pids = [...this.#sessions.values()].map(({ backend }) => backend.pid);
+    return (await this.#admin.query(EXCLUSIVE_LOCKS, [pids])).rows.length > 0;
+  }
+
   #advanceClock(nowMs: number): Promise<number> {
     return this.#clock.advance(nowMs, this.#blocked.size > 0);
   }
@@ -180,7 +198,7 @@ export class Scheduler {
       timeouts,
       nowUs: 0,
       beganUs: 0,
-      hasCustomSetting: this.#schema.setsCustomSetting,
+      hasCustomSetting: this.schema.setsCustomSetting,
     };
     this.#sessions.set(index, session);
     return session;
@@ -242,7 +260,7 @@ export class Scheduler {
     if (backend.status !== 'E') backend.query(prelude.join(';')).catch(() => {});
     this.#sendFrames(
       session,
-      job.frames.map((frame) => withSql(frame, withStandIns)),
+      job.frames.map((frame) => withSql(frame, (sql) => withGuardedBlocks(withStandIns(sql)))),
     );
   }
 
@@ -259,6 +277,11 @@ export class Scheduler {
     const notice = reportIn(frame);
     if (notice.code === TICKS) {
       this.#clock.observe(Number(notice.message));
+      return true;
+    }
+    if (notice.code === CHANGES_SCHEMA) {
+      this.hasChangedSchema = true;
+      session.hasUncommittedDdl = true;
       return true;
     }
     if (notice.code !== WRITES) return false;
@@ -296,24 +319,27 @@ export class Scheduler {
     this.#blocked.delete(session);
     this.#hasMoved(session);
     const error = errorIn(answer);
-    if (error?.code === CHANGES_SCHEMA)
-      throw new Error(
-        `A process sent ${error.message}, which would outlive its run. Move it to the schema of postgres().`,
-      );
+    if (error) checkRefusal(error);
     if (loneWrite && !loneWrite.result) {
       loneWrite.result = answer.slice(0, -1);
-      // A failed statement, or a poll that finds no rows, has nothing to race with.
+      // A failed statement, a poll that finds no rows, or a CREATE … IF NOT EXISTS that does nothing can't race.
       const hasRows = answer.some(({ type, body }) => type === 'C' && !body.endsWith(' 0\0'));
-      if (error || !hasRows) return this.#commit(session);
+      const mayRace = loneWrite.kind === 'rows' ? hasRows : session.hasUncommittedDdl;
+      if (error || !mayRace) return this.#commit(session);
       this.#outcomes.push({ session: index, awaitsCommit: true });
       return;
     }
     session.loneWrite = undefined;
     const isIdle = backend.status === 'I';
-    const wasOneStep = this.#isPrecise && isIdle && !loneWrite && session.beganUs === session.nowUs;
+    const hasRaced = loneWrite?.kind === 'rows' || (loneWrite && session.hasUncommittedDdl);
+    const wasOneStep = this.#isPrecise && isIdle && !hasRaced && session.beganUs === session.nowUs;
     const couldNotRace = wasOneStep && !error && session.hasUncommittedWrites === true;
-    if (session.hasUncommittedWrites && (isIdle || answer.some(({ body }) => body === 'COMMIT\0')))
-      this.version++;
+    if (isIdle || answer.some(({ body }) => body === 'COMMIT\0')) {
+      // A table that was made in this run has no trigger to announce its writes.
+      if (session.hasUncommittedWrites || this.hasChangedSchema) this.version++;
+      if (session.hasUncommittedDdl) this.schema = await afterChange(this.#admin, this.schema);
+    }
+    session.hasUncommittedDdl &&= !isIdle;
     session.hasUncommittedWrites &&= !isIdle;
     if (session.setsTimeouts && backend.status !== 'E')
       session.timeouts = await timeoutsOf(backend);
@@ -321,6 +347,7 @@ export class Scheduler {
       session: index,
       answer: loneWrite?.result?.concat(answer.filter(({ type }) => type !== 'C')) ?? answer,
       couldNotRace,
+      hasChangedSchema: this.hasChangedSchema,
       idleTimeoutMs: isIdle ? 0 : session.timeouts.idleMs,
     });
   }
@@ -351,21 +378,16 @@ export class Scheduler {
   }
 }
 
-/** Whether some SQL may write or lock, and means the same between BEGIN and COMMIT. */
-function isLoneWrite(sql: string, schema: SchemaFacts): boolean {
-  const code = codeOf(sql);
-  if (!code.split(';').every((statement) => FITS_IN_TRANSACTION.test(statement))) return false;
-  if (/(^|;)\s*(call|do)\b/i.test(code))
-    return !schema.hasCommittingProcedure && !/\b(commit|rollback)\b/i.test(sql);
-  return (
-    WRITES_OR_LOCKS.test(code) ||
-    schema.volatileFunctions.some((name) => sql.toLowerCase().includes(name))
-  );
+/** @throws Error if a statement's error comes from one of our guards */
+function checkRefusal(error: { code: string; message: string }): void {
+  const words = stoppedByGuard(error);
+  if (words)
+    throw new Error(`A process sent a DO block that fuzz refuses: ${explainServerChange(words)}.`);
+  if (error.code === CHANGES_SCHEMA)
+    throw new Error(
+      `A process sent ${error.message}, which can't be undone after its run, because the database couldn't be copied. Let the schema and the seed of postgres() close their connections.`,
+    );
 }
-
-const FITS_IN_TRANSACTION =
-  /^[\s(]*($|(select|insert|update|delete|merge|with|execute|notify|call|do)\b)/i;
-const WRITES_OR_LOCKS = /\b(insert|update|delete|merge|execute|share)\b|_xact_lock/i;
 
 function within<T>(ms: number, promise: Promise<T>): Promise<T | undefined> {
   return new Promise((resolve, reject) => {
@@ -374,28 +396,16 @@ function within<T>(ms: number, promise: Promise<T>): Promise<T | undefined> {
   });
 }
 
-async function timeoutsOf(backend: Backend): Promise<Timeouts> {
-  const frames = await backend.query(TIMEOUTS.map((name) => `show kata.${name}`).join(';'));
-  const [statementMs = 0, lockMs = 0, idleMs = 0] = frames
-    .filter(({ type }) => type === 'D')
-    .map(({ body }) => {
-      const [value] = valuesIn(body);
-      const [, amount, unit = 'ms'] = /^\s*([\d.]+)\s*(\w+)?\s*$/.exec(`${value}`) ?? [];
-      const ms = Math.round(Number(amount) * Number(UNIT_MS[unit]));
-      if (Number.isNaN(ms)) throw new Error(`'${value}' is no timeout of PostgreSQL. Write '2s'.`);
-      return ms;
-    });
-  return { statementMs, lockMs, idleMs };
-}
-
-const UNIT_MS: Record<string, number> = { us: 1e-3, ms: 1, s: 1e3, min: 6e4, h: 36e5, d: 864e5 };
 /** How often to ask whether a statement is blocked. That changes the speed, but no result. */
 const POLL_MS = 1;
 const blockersOf = (pid: number) =>
   `select pg_blocking_pids(${pid}) || pg_safe_snapshot_blocking_pids(${pid}) as pids`;
 const UNDO = 'rollback to kata; release kata';
 const CANNOT_BE_WITHDRAWN =
-  /(^|;)\s*(begin|start|commit|end|rollback|abort|savepoint|release|set|call|do|fetch|move)\b/i;
+  /(^|;)\s*(begin|start|commit|end|rollback|abort|savepoint|release|set|call|do|fetch|move)\b|\bconcurrently\b/i;
+/** No event trigger fires for these, or not if they fail halfway, which leaves an invalid index. */
+const UNANNOUNCED_DDL = /\b(index|partition)\b[^;]*\bconcurrently\b|\bevent\s+trigger\b/i;
+const EXCLUSIVE_LOCKS = `select from pg_locks where mode = 'AccessExclusiveLock' and locktype = 'relation' and pid = any($1)`;
 /** DISCARD ALL, but it keeps the plans of triggers and functions. */
 const FORGET_SESSION = `close all; set session authorization default; reset role; reset all; deallocate all;
   unlisten *; discard temp; discard sequences; select pg_advisory_unlock_all()`;

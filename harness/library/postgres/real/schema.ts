@@ -22,8 +22,6 @@ export interface SchemaFacts {
 
 /** Makes defaults, checks, domains, policies, views and functions use the stand-ins for keywords and timeouts. */
 export async function adaptSchema(admin: PgClient): Promise<SchemaFacts> {
-  const queryTexts = async (sql: string) =>
-    (await admin.query<{ text: string }>(sql)).rows.map(({ text }) => text);
   await admin.query(DISARM_FUNCTION_TIMEOUTS);
   const { rows } = await admin.query<{ sql: string; is_read: boolean }>(DEFINITIONS);
   for (const { sql } of rows) {
@@ -35,14 +33,37 @@ export async function adaptSchema(admin: PgClient): Promise<SchemaFacts> {
     readsClock: viewsAndFunctions.some(({ sql }) => READS_CLOCK.test(sql)),
     readsServerState: viewsAndFunctions.some(({ sql }) => READS_SERVER_STATE.test(sql)),
     setsCustomSetting: rows.some(({ sql }) => SETS_CUSTOM_SETTING.test(sql)),
-    volatileFunctions: await queryTexts(VOLATILE_FUNCTIONS),
-    hasCommittingProcedure: (await queryTexts(COMMITTING_PROCEDURES)).length > 0,
-    settings: (await queryTexts(HIDDEN_SETTINGS)).join(' '),
+    ...(await readFunctionFacts(admin)),
+    settings: (await queryTexts(admin, HIDDEN_SETTINGS)).join(' '),
     unsimulated: [
       ...rows.flatMap(({ sql }) => unsimulatedIn(sql) ?? []),
-      ...(await queryTexts(UNSIMULATED)),
+      ...(await queryTexts(admin, UNSIMULATED)),
     ],
   };
+}
+
+/**
+ * The facts after a process has changed the schema. Reading a view's definition would wait for the locks of open
+ * transactions, so we assume the worst about views, which only costs time.
+ */
+export async function afterChange(admin: PgClient, before: SchemaFacts): Promise<SchemaFacts> {
+  return {
+    ...before,
+    readsClock: true,
+    readsServerState: true,
+    ...(await readFunctionFacts(admin)),
+  };
+}
+
+async function readFunctionFacts(admin: PgClient) {
+  return {
+    volatileFunctions: await queryTexts(admin, VOLATILE_FUNCTIONS),
+    hasCommittingProcedure: (await queryTexts(admin, COMMITTING_PROCEDURES)).length > 0,
+  };
+}
+
+async function queryTexts(admin: PgClient, sql: string): Promise<string[]> {
+  return (await admin.query<{ text: string }>(sql)).rows.map(({ text }) => text);
 }
 
 /** The SQL for whether a schema's oid is neither the server's nor ours. */

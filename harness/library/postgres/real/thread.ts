@@ -16,13 +16,16 @@ import { DatabaseClock } from './clock.ts';
 import { adaptSchema, type SchemaFacts } from './schema.ts';
 import { type StatementJob, Scheduler } from './scheduler.ts';
 import { runScript } from './script.ts';
-import { takeSnapshot } from './snapshot.ts';
+import { FOR_RESTORING, FORBID_SCHEMA_CHANGES, type Restore, takeSnapshot } from './snapshot.ts';
 import { restartUuids, standIns, TIMEOUTS, withStandIns, withStoredTimeouts } from './stand-ins.ts';
+import { copyDatabase, templateOf } from './template.ts';
 
 export interface ThreadData {
   /** The path of the project's `pg`. It's passed to `connect`. */
   readonly driver: string;
   readonly url: string;
+  /** The URL of another database on that server, through which the scratch database can be replaced. */
+  readonly server: string;
   /** Requests arrive here as `[action, arguments]`, and each gets one `ThreadReply`. */
   readonly port: MessagePort;
   /** One number in shared memory, on which the other thread waits. It becomes 1 when the reply has been posted. */
@@ -46,7 +49,7 @@ const DETERMINISTIC_OPTIONS = [
   'log_min_messages=fatal',
 ].map((each) => `-c ${each}`);
 
-const { driver, url, port, hasReplied } = workerData as ThreadData;
+const { driver, url, server, port, hasReplied } = workerData as ThreadData;
 
 /** Opens a connection. `settings` are more options of the form `-c name=value`, which override the others. */
 function connectWith(settings = ''): Promise<PgClient> {
@@ -56,37 +59,68 @@ function connectWith(settings = ''): Promise<PgClient> {
   return connect(driver, address.href);
 }
 
-/** The harness's own connection, for the stand-ins, the snapshot and the clock. */
-const admin = await connectWith();
-const clock = new DatabaseClock(admin);
-const scheduler = new Scheduler(
-  admin,
-  clock,
-  async (settings) => new Backend(await connectWith(withStoredTimeouts(settings))),
-);
+/** Opens the harness's own connection, `admin`, which is for the stand-ins, the snapshot and the clock. */
+async function open() {
+  const admin = await connectWith();
+  const clock = new DatabaseClock(admin);
+  const connectBackend = async (settings: string) =>
+    new Backend(await connectWith(withStoredTimeouts(settings)));
+  return { admin, clock, scheduler: new Scheduler(admin, clock, connectBackend) };
+}
+
+let { admin, clock, scheduler } = await open();
+const name = new URL(url).pathname.slice(1);
+
+/** Copies the scratch database to its template, or back. Nobody may be connected meanwhile, so this reconnects. */
+async function copyWhileClosed(from: string, to: string): Promise<void> {
+  const { version } = scheduler;
+  await Promise.all([scheduler.disconnect(), reader?.end()]);
+  await admin.end();
+  reader = undefined;
+  try {
+    await copyDatabase(driver, server, { from, to });
+  } finally {
+    ({ admin, clock, scheduler } = await open());
+    scheduler.version = version;
+    await admin.query(FOR_RESTORING);
+  }
+}
 
 // These are set while the database is prepared.
 let schema: SchemaFacts;
 /** The name of a feature that the seed's SQL uses, but that isn't simulated. */
 let unsimulatedInSeed: string | undefined;
-let restoreSnapshot: Awaited<ReturnType<typeof takeSnapshot>>;
+let restoreSnapshot: Restore;
+/** Without a template, changes to the schema are refused. */
+let hasTemplate = false;
 
 // These are set by `reset`.
 /** The current run's `preciseSql`. It's false for a run that was kept before version 0.6.0, so that it still replays. */
 let isPrecise: boolean | undefined;
 /** The read-only connection for the queries of invariants. */
-let reader: PgClient;
+let reader: PgClient | undefined;
 
 /** What the schema has set with ALTER DATABASE, as options of a connection. */
 function databaseSettings(): string {
   return isPrecise ? schema.settings : '';
 }
 
-function connectReader(): Promise<PgClient> {
-  // No other session moves while an invariant reads, so without a timeout, a wait for a lock would never end.
-  return connectWith(
-    `${withStoredTimeouts(databaseSettings())} -c default_transaction_read_only=on -c lock_timeout=1s`,
-  );
+/**
+ * Runs an invariant's query. No other session moves meanwhile, so a wait for a session's lock would never end. The
+ * reader therefore gives up at once, and only tries again if the lock belongs to the server itself.
+ */
+async function read(sql: string, parameters: readonly unknown[]): Promise<object[] | 'locked'> {
+  for (let tries = 1; ; tries++) {
+    const result = await reader!.query<object>(sql, parameters).catch((error) => error);
+    if (Array.isArray(result)) throw new Error('rows() takes one statement at a time.');
+    if (!(result instanceof Error)) return result.rows;
+    const code = Reflect.get(result, 'code');
+    if (code !== LOCK_NOT_AVAILABLE || tries === MAX_READ_TRIES)
+      throw new Error(
+        `rows() failed: ${result.message}.${UNKNOWN_NAMES.includes(code) ? IF_MIGRATED : ''}`,
+      );
+    if (await scheduler.isLockingOutReaders()) return 'locked';
+  }
 }
 
 const actions = {
@@ -106,20 +140,26 @@ const actions = {
     schema = await adaptSchema(admin);
   },
 
-  /** Saves the rows and sequences with which every run begins. */
+  /** Saves the schema, the rows and the sequences with which every run begins. */
   async takeSnapshot() {
     restoreSnapshot = await takeSnapshot(admin);
+    hasTemplate = await copyWhileClosed(name, templateOf(name)).then(
+      () => true,
+      () => false,
+    );
+    if (!hasTemplate) await admin.query(FORBID_SCHEMA_CHANGES);
   },
 
   /** Begins a run from the snapshot. Resolves with the features in the schema and the seed that aren't simulated. */
   async reset(preciseSql: boolean) {
-    if (isPrecise !== preciseSql) {
+    if (scheduler.hasChangedSchema && hasTemplate) await copyWhileClosed(templateOf(name), name);
+    if (isPrecise !== preciseSql || reader === undefined) {
       isPrecise = preciseSql;
       await reader?.end();
-      reader = await connectReader();
+      reader = await connectWith(`${withStoredTimeouts(databaseSettings())} ${READER_OPTIONS}`);
     }
     await scheduler.closeAll();
-    await restoreSnapshot(scheduler.written);
+    await restoreSnapshot(admin, scheduler.written);
     await scheduler.reset(schema, preciseSql);
     return [...schema.unsimulated, unsimulatedInSeed];
   },
@@ -129,14 +169,11 @@ const actions = {
    * with `readsClock` only until time passes, and with `readsServerState` (locks, for example) until the next action.
    */
   async rows(sql: string, parameters: readonly unknown[], nowMs: number) {
-    const adapted = withStandIns(sql);
-    const readsClock = schema.readsClock || READS_CLOCK.test(sql);
-    const readsServerState = isPrecise && (schema.readsServerState || READS_SERVER_STATE.test(sql));
-    if (readsClock) await reader.query(clock.sqlForInvariant(nowMs));
-    const { rows } = await reader.query<object>(adapted, parameters).catch(({ code, message }) => {
-      throw new Error(code === LOCK_NOT_AVAILABLE ? TABLE_IS_LOCKED : `rows() failed: ${message}.`);
-    });
-    if (rows === undefined) throw new Error('rows() takes one statement at a time.');
+    const facts = scheduler.schema;
+    const readsClock = facts.readsClock || READS_CLOCK.test(sql);
+    const readsServerState = isPrecise && (facts.readsServerState || READS_SERVER_STATE.test(sql));
+    if (readsClock) await reader!.query(clock.sqlForInvariant(nowMs));
+    const rows = await read(withStandIns(sql), parameters);
     return { rows, readsClock, readsServerState };
   },
 
@@ -151,12 +188,16 @@ const actions = {
 
 /** The SQLSTATE of a lock timeout. */
 const LOCK_NOT_AVAILABLE = '55P03';
-const TABLE_IS_LOCKED =
-  "rows() can't read a table that a transaction has locked against readers. Use LOCK … IN EXCLUSIVE MODE, or judge the history.";
+const READER_OPTIONS = '-c default_transaction_read_only=on -c lock_timeout=1ms';
+const MAX_READ_TRIES = 1_000;
+/** The SQLSTATE codes of an unknown table and an unknown column. */
+const UNKNOWN_NAMES: readonly unknown[] = ['42P01', '42703'];
+const IF_MIGRATED =
+  ' If a process creates it, see "Migrations within a run" in docs/library/postgres.md.';
 
-port.on('message', async ([name, args]: [keyof Actions, unknown[]]) => {
+port.on('message', async ([action, args]: [keyof Actions, unknown[]]) => {
   try {
-    const value: unknown = await Reflect.apply(actions[name], undefined, args);
+    const value: unknown = await Reflect.apply(actions[action], undefined, args);
     port.postMessage({ value, version: scheduler.version } satisfies ThreadReply);
   } catch (error) {
     port.postMessage({ error: (error as Error).message } satisfies ThreadReply);
