@@ -17,8 +17,11 @@ import { saveInCache, savePicture } from './picture.ts';
 import { renderReport, WIDTH } from './report.ts';
 import { installFormatters } from './wording.ts';
 
-/** A failing run, with the calls that were made in it. */
-type Counterexample = FoundFailure & { readonly history: readonly Operation[] };
+/** A failing run, with the calls that were made in it, and sentences that may point to the cause. */
+type Counterexample = FoundFailure & {
+  readonly history: readonly Operation[];
+  readonly clues: readonly string[];
+};
 
 /**
  * Saves the run as a page for the browser and as JSON for `replay`. Returns an error that has the `run`, and whose
@@ -36,7 +39,7 @@ export function reportCounterexample(
   const schedule =
     failure.how === 'to do' || failure.ranAway ? [] : scheduleOf(check, failure, found);
   if (failure.trace) installFormatters(failure.trace);
-  const advice = [`${origin}.`, ...adviceFor(system, found, run)].flatMap((text) =>
+  const advice = [`${origin}.`, ...found.clues, ...adviceFor(system, found, run)].flatMap((text) =>
     wrap(text, WIDTH - 2),
   );
   // The warnings are shortened here and then cleared, so that they aren't appended in full when the test ends.

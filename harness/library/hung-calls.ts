@@ -54,7 +54,7 @@ export class HungCalls {
       if (alreadyNamed.includes(name)) continue;
       const origins = new PromiseOrigins(({ chain }) => chain === call.invokedAt);
       await this.#player.play(run, run.values, run.runSeed, { origins });
-      const line = origins.findWaitingLine();
+      const line = origins.findWaitingLine(call.invokedAt);
       // Several processes of one class hang at the same line.
       if (lines.has(line ?? name)) continue;
       lines.add(line ?? name);
@@ -63,6 +63,20 @@ export class HungCalls {
       );
     }
   }
+}
+
+/** Sentences about the first calls that still wait at the end of a run, whose promises `origins` has. */
+export function describeWaitingCalls(
+  history: readonly Operation[],
+  origins: PromiseOrigins,
+): readonly string[] {
+  return history
+    .filter(isWaiting)
+    .slice(0, MAX_DESCRIBED_CALLS)
+    .map(({ client, op, invokedAt }) => {
+      const line = origins.findWaitingLine(invokedAt);
+      return `In the end, ${client}.${op} still waits${line ? ` at ${line}` : ''}.`;
+    });
 }
 
 function isWaiting({ respondedAt, rejectedAt, crashedAt }: Operation): boolean {
@@ -84,3 +98,5 @@ function describeCause(faults: FaultPlan): string {
 const PATIENT_TACTICS = new Set<Tactic>([...OPENING_TACTICS, 'single fault']);
 const ADVICE =
   'Give that wait a timeout. To make this a failure, see "Calls that never return" in docs/library/reference.md.';
+/** A counterexample has to fit on one screen. */
+const MAX_DESCRIBED_CALLS = 2;

@@ -7,6 +7,8 @@ import { failureOf, failureText } from './failure-of.ts';
 import type { FuzzOptions, KeptRun } from './fuzz-options.ts';
 import { fuzz, type Process, serve, Service } from './index.ts';
 
+const log = vi.spyOn(console, 'log').mockImplementation(() => {});
+
 /** What the client has seen, and when. It fails once two of its four slow responses have broken. */
 class Client extends Service {
   seen: string[] = [];
@@ -65,8 +67,43 @@ test('the same faults break a body in a run that splits responses', async () => 
   expect(message).toContain('terminated');
 });
 
+describe('a kept run of a sender', () => {
+  const sending = (types: readonly string[], argument = 'tea') => {
+    class Sender extends Service {
+      sendAll = (_: string) => types.forEach((type) => this.send('b', { type }));
+    }
+    class Receiver extends Service {
+      override receive(): void {}
+    }
+    return {
+      processes: { a: Sender, b: Receiver },
+      calls: { a: { sendAll: [argument] } },
+      faults: ['lose'],
+      invariant: () => true,
+    } as const;
+  };
+  const replay = {
+    seed: 1,
+    isStorm: false,
+    durationMs: 100,
+    calls: [{ id: 'a', method: 'sendAll', argument: 'tea', atMs: 0 }],
+    faults: [{ kind: 'lose', from: 'a', to: 'b', nth: 2, hits: "the 2nd message 'put'" }],
+  };
+
+  test('is refused if an added message moves its fault to another of the same type', async () => {
+    expect(await failureText(fuzz(sending(['put', 'put']), { replay }))).toBe('passed');
+    expect(await failureText(fuzz(sending(['ping', 'put', 'put']), { replay }))).toContain(
+      "and now it hits the 1st message 'put'",
+    );
+  });
+
+  test('warns if the test no longer lists its argument', async () => {
+    await fuzz(sending(['put', 'put'], 'cake'), { replay });
+    expect(log.mock.lastCall?.[0]).toContain("this replay calls a.sendAll('tea')");
+  });
+});
+
 describe('a kept steered run', async () => {
-  const log = vi.spyOn(console, 'log').mockImplementation(() => {});
   const buggy = await raft.system('figure-8');
   const right = await raft.system(undefined);
   /** What version 0.10.0 kept for this bug. */
@@ -125,6 +162,28 @@ describe('a kept steered run', async () => {
   ])('is refused after the change %j', async (changes, sentence) => {
     expect(await failureText(fuzz({ ...right, ...changes }, { replay: await renewed() }))).toMatch(
       sentence,
+    );
+  });
+
+  test('tells and stores that another replica times out in a turn', async () => {
+    class Peer extends Service<{}, { type: string }> {
+      heard = 0;
+      override start = () => this.setTimer('call', timeoutMs[this.id] ?? 900);
+      override timeout = () => this.peers.forEach((id) => this.send(id, { type: 'call' }));
+      override receive = () => void this.heard++;
+    }
+    const timeoutMs: Record<string, number> = { a: 100, b: 105 };
+    const system = {
+      processes: { a: Peer, b: Peer, c: Peer },
+      faults: ['delay'],
+      invariant: ({ a }: { a: Peer }) => a.heard === 0,
+    } as const;
+    const turns = [{ id: 0, who: 'a', act: 'wake', others: ['b'] }];
+    const { message, run } = await failureOf(fuzz(system, { replay: { ...released, turns } }));
+    expect(message).toContain('a times out, talks to b → b times out, too');
+    timeoutMs['b'] = 500;
+    expect(await failureText(fuzz(system, { replay: run }))).toContain(
+      '"b times out, too" no longer',
     );
   });
 

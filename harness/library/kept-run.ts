@@ -9,6 +9,7 @@ import type { GeneratedLists } from '../engine/guarantee/searching/random-search
 import {
   type AnySystem,
   faultKindsOf,
+  labelOf,
   type MethodCall,
   namesOf,
   refuse,
@@ -141,10 +142,17 @@ function parseCall({ argument, serialized, ...call }: KeptCall, system: AnySyste
     refuseOutdatedReplay(`${name} isn't among the calls`);
   if (serialized === '')
     refuse(`The argument of ${name} was no plain data, so this run can't be replayed.`);
-  return {
+  const kept = {
     ...call,
     argument: serialized ? deserialize(Buffer.from(serialized, 'base64')) : argument,
   };
+  // This is no reason to refuse the run, because a list may have new values each time, such as ids.
+  const listed: unknown = Reflect.get(system.calls?.[call.id] ?? {}, call.method);
+  if (Array.isArray(listed) && !listed.some((each) => isDeepStrictEqual(each, kept.argument)))
+    warnings.add(
+      `Warning: this replay calls ${call.id}.${labelOf(kept)}, but calls no longer lists that argument. If the method takes something else now, run fuzz without the replay.`,
+    );
+  return kept;
 }
 
 function parseTurn(turn: Turn, nth: number, system: AnySystem): Turn {

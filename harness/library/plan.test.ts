@@ -193,6 +193,7 @@ describe('replicas', () => {
   test.each([
     [['a'], 'lists two or more'],
     ['a', 'lists two or more'],
+    [['a', ['b', 'c']], 'lists two or more'],
     [['a', 'z'], "no process 'z'"],
     [
       [

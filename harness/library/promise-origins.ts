@@ -38,11 +38,12 @@ export class PromiseOrigins {
   }
 
   /**
-   * The line of people's own code at which the wanted promises still wait. That's in the latest step that has left any.
+   * The line of people's own code at which a `chain` still waits. That's in the latest step that has left any.
    * Within a step, an inner function reaches its `await` before the functions that await it, so the first one counts.
    */
-  findWaitingLine(): string | undefined {
+  findWaitingLine(chain: number): string | undefined {
     const [line] = [...this.#unsettled]
+      .filter(([, birth]) => birth.chain === chain)
       .toSorted(([, a], [, b]) => b.step - a.step || Number(b.isAwait) - Number(a.isAwait))
       .flatMap(([promise]) => whereIn(this.stackOf(promise)) ?? []);
     return relativePath(line);

@@ -157,7 +157,10 @@ describe('a kept failure', () => {
 
   test.each([
     [paying({ most: 2 }), 'passed'],
-    [paying({ most: 2, type: 'hello' }), "hit a message 'pay', and now it hits a message 'hello'"],
+    [
+      paying({ most: 2, type: 'hello' }),
+      "hit the 1st message 'pay', and now it hits the 1st message 'hello'",
+    ],
     [{ ...paying(), calls: {} }, "a.pay isn't among the calls"],
     [{ ...paying(), faults: [] }, "faults doesn't allow its 'duplicate'"],
   ])('passes only as long as it fits: %#', async (changed, sentence) => {

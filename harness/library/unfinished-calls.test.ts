@@ -59,7 +59,18 @@ describe('a call without a timeout', () => {
   });
 
   test('fails a test that asks for every call to end', async () => {
-    expect(await failureText(fuzzWork(work, allCallsEnd))).toContain('eventually failed');
+    expect(await failureText(fuzzWork(work, allCallsEnd))).toMatch(
+      new RegExp(`eventually failed.*app.work still waits at \\S+:${lineOf('hangs')}:`),
+    );
+  });
+
+  test('has its line named if no call ever returns', async () => {
+    const deadlocked = async () => {
+      await new Promise(() => {}); // waits for itself
+    };
+    expect(await failureText(fuzzWork(deadlocked))).toMatch(
+      new RegExp(`No call ever returned.*keeps waiting at \\S+:${lineOf('waits for itself')}:`),
+    );
   });
 });
 

@@ -15,7 +15,7 @@ export function unhandledRejection(id: string, error: unknown, origin?: string):
   const source = made ? ` from ${made}${caller ? `, called by ${caller}` : ''}` : '';
   const at = whereIn(Object(error).stack) ?? whereIn(origin);
   return new RuleBroken(
-    `${id} has an unhandled rejection, which ends Node: ${shorten(reason.replace(/\.$/, ''), MAX_REASON_LETTERS)}. Nothing awaits or catches the promise${source}.`,
+    `${id} has an unhandled rejection, which ends Node: ${shorten(reason.replace(/\.$/, ''), MAX_REASON_LETTERS)}. Nothing awaits or catches the promise${source}, and ${id} itself has added no listener.`,
     at === undefined || source.includes(at.replace(/.*\//, '')) ? 'nowhere' : { at },
   );
 }

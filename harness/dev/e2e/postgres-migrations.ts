@@ -112,6 +112,18 @@ export function testMigrations(getFixture: () => PostgresFixture): void {
       );
     });
 
+    test("doesn't pass if it keeps its lock, so that the invariant is never judged", async () => {
+      const Db = await newDatabase({ schema: 'create table prices (amount int)' });
+      const boot = async (pool: any) => {
+        await (await pool.connect()).query('begin; alter table prices add currency text');
+        await pool.query('create table log ()');
+      };
+      const invariant = ({ db }: any) => db.rows('table prices').length === 0;
+      expect(await failureText(fuzzBoots(Db, boot, { replicas: ['a'], invariant }))).toContain(
+        "the invariant couldn't be judged",
+      );
+    });
+
     test('may ask for a table that is missing, also in a replay that ends before the migration', async () => {
       const Db = await newDatabase({ schema: '' });
       const boot = async (pool: any) => {

@@ -92,7 +92,7 @@ describe('a stored run', () => {
       'plain run',
       ONLY_PLAIN,
       2,
-      /fault 1 is impossible now.*hit a message 'hello', and now it hits a message 'hi'/,
+      /fault 1 is impossible now.*hit the 1st message 'hello', and now it hits the 1st message 'hi'/,
     ],
     ['quorum storm', { runs: 1, storms: 0, quorumStorms: 200 }, 8, /fault 1 is impossible now/],
   ])(

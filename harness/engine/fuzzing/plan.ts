@@ -1,7 +1,7 @@
 // The search behind both `fuzz` and `fuzzing`. It has several tactics (tactics.ts), each of which makes runs in its own
 // way. It plays a few runs without faults, then single faults, and then interleaves all tactics according to their
-// shares. The order doesn't depend on the budget, so a smaller budget plays the first runs of a larger one. The plan only
-// chooses runs: its caller plays them, with or without `await`.
+// shares. The order doesn't depend on the budget, so a smaller budget plays the first runs of a larger one. The plan
+// only chooses runs: its caller plays them, with or without `await`.
 import { DURATION_MS, randomRuns } from '../guarantee/system/random-runs.ts';
 import type { ChosenRuns, GeneratedLists } from '../guarantee/searching/random-search.ts';
 import { StormRuns } from '../guarantee/system/storm-runs.ts';
@@ -50,7 +50,7 @@ export class SearchPlan {
   readonly #system: AnySystem;
   readonly #options: PlanOptions & { readonly durationMs: number };
   #limits: RunLimits;
-  /** It decides the tactics' shares and the default budget. */
+  /** How the replicas work together. That decides the tactics' shares and the default budget. */
   readonly #replication: ObservedReplication;
   readonly #idleness = new Idleness();
   /** The run that `events` has just played to its end. */
@@ -125,7 +125,7 @@ export class SearchPlan {
     ];
   }
 
-  /** A tactic's trials. They're only prepared when the first is due, by which time earlier runs have shown the replicas. */
+  /** A tactic's trials. They're only prepared when the first is due, after earlier runs have shown the replicas. */
   *#trialsOf(tactic: Tactic): Generator<Trial> {
     const system = this.#system;
     const options = this.#options;

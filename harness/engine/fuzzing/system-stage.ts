@@ -108,14 +108,30 @@ export class SystemStage extends TurnExecutor {
     return made.every(({ id }) => id === who) ? text : `${text}; ${who} is reachable`;
   }
 
-  describeResult({ act }: Turn, events: readonly TraceEvent[]): string {
+  /**
+   * The other replicas whose timers made them send something in a turn. That happens to a replica that gets a message
+   * after its own timer was due. In a free turn all timers run anyway, so there they aren't listed.
+   */
+  othersThatTimeOut({ who, isFree }: Turn, events: readonly TraceEvent[]): readonly ProcessId[] {
+    const causes = new Set(events.filter(({ kind }) => kind === 'send').map(({ cause }) => cause));
+    const timeouts = events.filter(({ kind, index }) => kind === 'timeout' && causes.has(index));
+    return this.servers.filter(
+      (id) => !isFree && id !== who && timeouts.some((it) => it.process === id),
+    );
+  }
+
+  describeResult(turn: Turn, events: readonly TraceEvent[]): string {
+    const { act } = turn;
+    const others = this.othersThatTimeOut(turn, events);
+    const timeouts =
+      others.length > 0 && `${list(others)} time${others.length > 1 ? '' : 's'} out, too`;
     const news = describeNews(events, {
       answers: [],
       says: String,
       tellsCrashes: act !== 'restart',
       tellsDataNotes: true,
     });
-    return [news, describeChanges(this.world.trace, events)].filter(Boolean).join('; ');
+    return [timeouts, news, describeChanges(this.world.trace, events)].filter(Boolean).join('; ');
   }
 
   protected *request({ calls }: Turn, nth: number): PausableRun {

@@ -3,14 +3,14 @@
 // failing run what each fault and turn hit, and compares that with a later replay.
 //
 // Only the aim is compared, and not the consequences, because mended code is meant to answer differently.
-import { describeFault, type Fault } from '../faults/plan.ts';
+import { describeFault, type Fault, ordinal } from '../faults/plan.ts';
 import type { GeneratedLists } from '../guarantee/searching/random-search.ts';
 import { typeOf } from '../simulator/message-pattern.ts';
 import type { Simulation } from '../simulator/simulation.ts';
 import type { Turn } from '../turns/turn.ts';
 import { SystemStage } from './system-stage.ts';
 
-/** `hits` is what the fault struck in the run that failed, such as "a message 'vote'". */
+/** `hits` is what the fault struck in the run that failed, such as "the 2nd message 'vote'". */
 export type KeptFault = Fault & { readonly hits?: string };
 
 /** A fault or a turn of a stored run that a replay couldn't play. `index` is its place in its list. */
@@ -52,7 +52,9 @@ export function findMiss(values: GeneratedLists, world: Simulation): Miss | unde
 
 function whyFaultMissed(fault: KeptFault, world: Simulation): string | undefined {
   const now = describeTarget(fault, world) ?? 'nothing';
-  if (fault.hits === undefined || fault.hits === now) return undefined;
+  // Before version 0.11.0, a fault only stored the type of its message.
+  const released = now.replace(/^the \w+ message/, 'a message');
+  if (fault.hits === undefined || [now, released].includes(fault.hits)) return undefined;
   return `"${describeFault(fault)}" hit ${fault.hits}, and now it hits ${now}`;
 }
 
@@ -68,8 +70,10 @@ function describeTarget(fault: Fault, world: Simulation): string | undefined {
     .all('send')
     .filter(({ from, to }) => from === fault.from && to === fault.to);
   if (sent.length < fault.nth) return undefined;
-  const { type } = Object(sent[fault.nth - 1]?.message);
-  return typeof type === 'string' ? `a message '${type}'` : 'a message';
+  const types = sent.slice(0, fault.nth).map(({ message }) => Object(message).type);
+  const type = types.at(-1);
+  if (typeof type !== 'string') return 'a message';
+  return `the ${ordinal(types.filter((each) => each === type).length)} message '${type}'`;
 }
 
 function whyTurnMissed(turn: Turn, nth: number, stage: SystemStage): string | undefined {
@@ -86,8 +90,8 @@ function whyTurnMissed(turn: Turn, nth: number, stage: SystemStage): string | un
 }
 
 /**
- * The events that a turn's instructions bring about: its first messages, the one after which it's cut, and its crashes.
- * Undefined if the run has ended before this turn.
+ * The events that a turn's instructions bring about: its first messages, the timeouts in between, the message after
+ * which it's cut, and its crashes. Undefined if the run has ended before this turn.
  */
 function landmarksOf(stage: SystemStage, nth: number): readonly string[] | undefined {
   const { turns, starts, cutAfter, world } = stage;
@@ -104,6 +108,7 @@ function landmarksOf(stage: SystemStage, nth: number): readonly string[] | undef
     ...(first?.kind === 'send' ? [`${first.from} sends '${typeOf(first.message)}'`] : []),
     // A turn that loses messages names them by their places, so there every arrival counts.
     ...new Set(turn.skips ? arrivals : arrivals.slice(0, 1)),
+    ...stage.othersThatTimeOut(turn, events).map((id) => `${id} times out, too`),
     ...(cut ? [`the turn is cut when ${cut.to} gets '${cut.type}'`] : []),
     ...events.filter(({ kind }) => kind === 'crash').map(({ process }) => `${process} crashes`),
   ];

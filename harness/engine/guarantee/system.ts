@@ -126,13 +126,15 @@ function checkStayingDown(system: AnySystem): void {
 }
 
 function checkReplicas(system: AnySystem): void {
-  const isGroup = (group: unknown) => Array.isArray(group) && group.length >= 2;
+  const isGroup = (group: readonly unknown[]) => group.length >= 2 && !group.some(Array.isArray);
   const { replicas = [] } = system;
   if (!Array.isArray(replicas) || declaredReplicas(system)?.every(isGroup) === false)
     refuse(
       "replicas lists two or more processes, as in ['a', 'b', 'c'], or has such a list for each shard.",
     );
   const ids: readonly string[] = replicas.flat();
+  const client = ids.find((id) => id in (system.clients ?? {}));
+  if (client !== undefined) refuse(`${client} is a client, so it can't be among the replicas.`);
   checkKnown('process', ids, Object.keys(system.processes));
   const repeated = ids.find((id, nth) => ids.indexOf(id) < nth);
   if (repeated !== undefined)
@@ -201,15 +203,18 @@ export function invoke(process: object, { id, method, argument }: MethodCall): u
   return Reflect.apply(found, process, [thawed(argument)]);
 }
 
-/** @throws Broken unless the system's `invariant` or `eventually` is true of these processes */
+/**
+ * Returns false if the invariant can't be judged now, because what it reads is `Unreadable`.
+ * @throws Broken unless the system's `invariant` or `eventually` is true of these processes
+ */
 export function assertPredicate(
   system: AnySystem,
   name: 'invariant' | 'eventually',
   seen: readonly [processes: object, history: readonly Operation[], down?: readonly ProcessId[]],
   evidence?: () => Evidence,
-): void {
+): boolean {
   const predicate = system[name];
-  if (predicate === undefined) return;
+  if (predicate === undefined) return true;
   let answer: unknown;
   const assertions = assertionsSoFar();
   try {
@@ -217,14 +222,14 @@ export function assertPredicate(
     // clock.
     answer = inCheck('', () => system[name]?.(seen[0] as never, seen[1], seen[2] ?? []));
   } catch (error) {
-    if (error instanceof Unreadable && name === 'invariant') return;
+    if (error instanceof Unreadable && name === 'invariant') return false;
     // A mistake in the test is no counterexample, and neither is a step that's still to do.
     if (isProgrammingError(error)) throw error;
     answer = messageOf(error) || false;
   }
   if (answer === undefined) recordEmptyResult(predicate, assertionsSoFar() !== assertions);
   const why = readInvariantResult(answer, predicate, name, 'fails')?.[0];
-  if (why === undefined) return;
+  if (why === undefined) return true;
   throw new Broken(`${name} failed: ${why}`, evidence?.(), name === 'eventually');
 }
 

@@ -41,7 +41,7 @@ export function explainServerChange(words: string): string {
   return `this ${name} changes the server beyond the test's database, so it couldn't be undone after the run. Move it to the schema of postgres()`;
 }
 
-/** The code of the error that `withGuardedBlocks` raises. It's that of a cancelled query, which `WHEN OTHERS` can't catch. */
+/** `withGuardedBlocks` raises the error code of a cancelled query, because `WHEN OTHERS` can't catch that one. */
 const GUARD_CODE = '57014';
 const GUARD_PREFIX = 'kata refuses ';
 
@@ -65,7 +65,10 @@ export function stoppedByGuard(error: { code: string; message: string }): string
   return isOurs ? error.message.slice(GUARD_PREFIX.length) : undefined;
 }
 
-/** Matches the first words of a statement that reaches beyond its own database. A GRANT without ON makes a member of a role. */
+/**
+ * Matches the first words of a statement that reaches beyond its own database. A GRANT without ON is among them,
+ * because it gives a role a member.
+ */
 const CHANGES_SERVER = [
   String.raw`(?:create|alter|drop)\s+(?:database|role|user(?!\s+mapping)|group|system|tablespace|subscription)\b`,
   String.raw`(?:drop|reassign)\s+owned\b`,

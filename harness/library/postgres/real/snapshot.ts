@@ -21,7 +21,7 @@ interface Table {
 /** Puts the sequences and the tables with these oids back as they were. */
 export type Restore = (admin: PgClient, written: Iterable<string>) => Promise<unknown>;
 
-/** Switches off triggers and foreign keys for the session that restores rows, so that they go back exactly, in any order. */
+/** Switches off a session's triggers and foreign keys, so that it can restore rows exactly, and in any order. */
 export const FOR_RESTORING = `set session_replication_role = replica; set search_path = ''`;
 
 /** Copies all rows and sequences, and installs the triggers that announce changes. */
