@@ -12,3 +12,11 @@ export { modelCheck, type ModelCheckOptions } from './model-check.ts';
 export { linearizable } from '../engine/linearizability/linearizability.ts';
 export type { Operation } from '../engine/linearizability/history.ts';
 export { type Model, register } from '../engine/linearizability/models.ts';
+export { isolated } from '../engine/isolation/isolation.ts';
+export type {
+  Anomaly,
+  Isolation,
+  IsolationLevel,
+  Transaction,
+  TransactionStep,
+} from '../engine/isolation/transaction.ts';

@@ -26,7 +26,11 @@ export function renderReport(
   const cause = trace && notANumber(trace);
   const sentence = cause ? `${cause} After that: ${failure.sentence}` : failure.sentence;
   const lines = paragraph([
-    ...wrapInto(wholeSentence({ how, sentence }), TEXT_WIDTH, MAX_SENTENCE_LINES),
+    ...wrapInto(
+      wholeSentence({ how, sentence }),
+      TEXT_WIDTH,
+      MAX_SENTENCE_LINES + 2 * (failure.cycle?.length ?? 0),
+    ),
     ...(where === undefined ? [] : [`at ${where}`]),
   ]);
   if (!trace?.turns)

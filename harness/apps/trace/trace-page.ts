@@ -6,6 +6,7 @@ import { chartSvg } from '../../engine/story/charts/svg.ts';
 import type { Recording } from '../../engine/story/recording/recording.ts';
 import type { TraceData } from '../../engine/story/trace-data.ts';
 import { scorecardHtml } from '../../engine/story/scorecard.ts';
+import { CYCLE_STYLE, cycleFigure } from '../../web/cycle.ts';
 import { SITE_NAME } from '../../web/icons.ts';
 import { SCORECARD_STYLE } from '../../web/scorecard-style.ts';
 import { codeScript, dataScript } from '../../web/script-elements.ts';
@@ -62,7 +63,7 @@ export function tracePage(
     story === ''
       ? ''
       : `<details id="story"><summary>The story as text</summary><pre tabindex="0">${escape(story)}</pre></details>`;
-  const style = data.turns ? TURNS_STYLE + BELOW_TURNS : '';
+  const style = (data.turns ? TURNS_STYLE + BELOW_TURNS : '') + (data.cycle ? CYCLE_STYLE : '');
   const { suspects = [], steps = [] } = recording ?? {};
   return `<!doctype html>
 <html lang="en">
@@ -79,7 +80,7 @@ export function tracePage(
 <div class="site-bar"><span class="site-name">${SITE_NAME.text}</span><h1 class="where">${escape(title)}</h1></div>
 <p id="promise">${escape(promise)}</p>
 <p id="sentence">${sentence === promise ? '' : escape(sentence)}</p>
-<div id="extras">${told}${FILTER}<details><summary>Keys</summary>${data.turns ? '<p>↑ ↓ one turn. In the picture below the turns:</p>' : ''}${KEYS}</details></div>
+${data.cycle ? cycleFigure(data.cycle).text : ''}<div id="extras">${told}${FILTER}<details><summary>Keys</summary>${data.turns ? '<p>↑ ↓ one turn. In the picture below the turns:</p>' : ''}${KEYS}</details></div>
 </header>
 ${data.turns ? turnsHtml('turn', data.turns, recording).text : ''}<main>
 <h2 class="said">The run</h2>

@@ -12,6 +12,7 @@ test('the benchmark prints tables that fit into 80 columns and need no colour', 
   expect(lines).toContainEqual(expect.stringMatching(/processes .* ns\/event .* fraction/));
   expect(lines).toContainEqual(expect.stringMatching(/^ +3 +\d+ +\d+ /));
   expect(lines).toContainEqual(expect.stringMatching(/^ +10 +\d+ +\d+ /));
+  expect(lines).toContainEqual(expect.stringMatching(/^serializable +1,000 +one cycle /));
 });
 
 test('an event leaves the same number of trace entries with ten processes and with a thousand', () => {

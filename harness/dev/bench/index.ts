@@ -1,4 +1,5 @@
 import { exploration } from './exploration.ts';
+import { isolation } from './isolation.ts';
 import { linearizability } from './linearizability.ts';
 import { outbox } from './outbox.ts';
 import { simulation } from './simulation.ts';
@@ -8,7 +9,13 @@ export async function bench(
   print: (line: string) => void,
   effort: 'full' | 'tiny' = 'full',
 ): Promise<void> {
-  for (const [index, measure] of [simulation, exploration, linearizability, outbox].entries()) {
+  for (const [index, measure] of [
+    simulation,
+    exploration,
+    linearizability,
+    isolation,
+    outbox,
+  ].entries()) {
     if (index > 0) print('');
     await measure(print, effort);
   }

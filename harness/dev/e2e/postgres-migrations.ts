@@ -120,7 +120,7 @@ export function testMigrations(getFixture: () => PostgresFixture): void {
       };
       const invariant = ({ db }: any) => db.rows('table prices').length === 0;
       expect(await failureText(fuzzBoots(Db, boot, { replicas: ['a'], invariant }))).toContain(
-        "the invariant couldn't be judged",
+        "The invariant couldn't be judged",
       );
     });
 

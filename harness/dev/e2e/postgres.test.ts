@@ -74,6 +74,12 @@ async function resultOf(work: Work, db = Db): Promise<any> {
   return result;
 }
 
+/** The code and the screens on a page of the manual. */
+function blocksOf(page: string): readonly string[] {
+  const text = readFileSync(join(ROOT, page), 'utf8');
+  return [...text.matchAll(/^```\w+\n([^]*?)\n```$/gm)].map(([, block = '']) => block);
+}
+
 async function onServer(sql: string, address = url): Promise<any[]> {
   const pool = makePool({ connectionString: address });
   return (await pool.query(sql).finally(() => pool.end())).rows;
@@ -96,10 +102,7 @@ describe.runIf(findPrograms())('the built library, if PostgreSQL is installed', 
     for (const undo of undos.toReversed()) await undo();
   });
 
-  const page = readFileSync(join(ROOT, 'docs/library/postgres.md'), 'utf8');
-  const [example = '', screen = ''] = [...page.matchAll(/^```\w+\n([^]*?)\n```$/gm)].map(
-    ([, all]) => all,
-  );
+  const [example = '', screen = ''] = blocksOf('docs/library/postgres.md');
 
   function runInVitest(code: string): string {
     project.write({ 'bank.test.ts': code });
@@ -116,6 +119,18 @@ describe.runIf(findPrograms())('the built library, if PostgreSQL is installed', 
   test('the example of the manual passes with its fix', () => {
     const fixed = example.replace("from account');", "from account for update');");
     expect(runInVitest(fixed)).toContain('fuzz passed 800 runs');
+  });
+
+  test("the manual's workload shows a lost update and write skew, and passes at serializable", () => {
+    const [workload = '', lostUpdate, writeSkew] = blocksOf('docs/library/isolation.md');
+    const output = runInVitest(workload);
+    for (const [title, shown] of [
+      ['read committed, judged as snapshot isolation', lostUpdate],
+      ['repeatable read, judged as serializable', writeSkew],
+    ])
+      expect(output).toContain(`${title} Error: ${shown}`.replaceAll(/\s+/g, ' '));
+    expect(output).toContain('fuzz passed 100 runs');
+    expect(output).toContain('2 failed | 1 passed');
   });
 
   const isCovered = (rows: Rows) => rows('select sum(balance) from accounts')[0].sum >= 0;

@@ -46,7 +46,7 @@ export function fuzzing<P extends Makers, C extends Makers = {}>(
 
   // Each search needs a check of its own, because a plan adapts to its earlier runs.
   return inSequence(() => {
-    const unseen = new Set(Object.keys(system.sometimes ?? {}));
+    const unseen = new Set([...Object.keys(system.sometimes ?? {}), JUDGED_RUN]);
     let plan: SearchPlan | undefined;
     let hasBudget = false;
     const worlds = new WeakMap<Trace, Simulation>();
@@ -81,8 +81,10 @@ export function fuzzing<P extends Makers, C extends Makers = {}>(
       ],
       run: (values) =>
         withSettings({ onTimer: plan?.longTimers.onTimer }, () => {
-          for (const { world } of (plan ?? plainRuns).events(values, unseen))
-            if (!worlds.has(world.trace)) worlds.set(world.trace, world);
+          let run;
+          for (run of (plan ?? plainRuns).events(values, unseen))
+            if (!worlds.has(run.world.trace)) worlds.set(run.world.trace, run.world);
+          if (run?.unjudged === undefined) unseen.delete(JUDGED_RUN);
         }),
     };
     return [check];
@@ -116,3 +118,5 @@ function planFor(
 
 /** The number of lists that this check reserves. The stored runs of a guarantee's later checks begin after them. */
 const RESERVED_LISTS = 8;
+/** Like a `sometimes` condition, this has to happen before a search can pass. */
+const JUDGED_RUN = 'a run that ends with something for the invariant to judge';

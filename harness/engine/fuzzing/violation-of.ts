@@ -1,5 +1,6 @@
 import type { Check } from '../guarantee/given.ts';
 import { readInvariantResult } from '../guarantee/invariant-result.ts';
+import { NothingToJudge } from '../guarantee/nothing-to-judge.ts';
 import { observe } from '../guarantee/system/observations.ts';
 import { refuse } from '../guarantee/system.ts';
 import type { Trace } from '../simulator/trace.ts';
@@ -15,6 +16,11 @@ export function violationOf(property: Check): (trace: Trace) => string | undefin
   return (trace) => {
     const history: [] = [];
     observe(history, trace);
-    return readInvariantResult(invariant({}, history), invariant, 'invariant', 'fails')?.[0];
+    try {
+      return readInvariantResult(invariant({}, history), invariant, 'invariant', 'fails')?.[0];
+    } catch (error) {
+      if (error instanceof NothingToJudge) return undefined;
+      throw error;
+    }
   };
 }

@@ -18,7 +18,15 @@ import { CannotLoad } from './under-test/attempted.ts';
 import { refusePromise } from '../slips/results.ts';
 import { SlipError } from '../slips/slips.ts';
 import { ToDo } from './under-test/todo.ts';
-import { BadSchedule, Broken, BrokenRule, Falsified, isAssertion, sentenceOf } from './verdict.ts';
+import {
+  BadSchedule,
+  Broken,
+  BrokenRule,
+  type Evidence,
+  Falsified,
+  isAssertion,
+  sentenceOf,
+} from './verdict.ts';
 
 /** What went wrong in one run of a check. `how` is the kind of failure, and `marks` are the trace entries that show it. */
 export interface RunFailure extends Pick<
@@ -26,6 +34,7 @@ export interface RunFailure extends Pick<
   'sentence' | 'how' | 'where' | 'trace' | 'marks' | 'chart'
 > {
   readonly invariant?: string | undefined;
+  readonly cycle?: Evidence['cycle'];
   /** The name of the rule or obligation that broke, if it was one of those and not an invariant. */
   readonly rule?: string | undefined;
   /**
@@ -103,6 +112,7 @@ export function classifyFailure(error: unknown): RunFailure {
       trace: cause.evidence?.trace ?? trace,
       marks: at ?? marks,
       chart: cause.chart,
+      cycle: cause.evidence?.cycle,
     };
   }
   if (cause instanceof SlipError)

@@ -1,8 +1,9 @@
 // Decides what an invariant's return value means, in one place for the library and for every kind of guarantee:
-// - It holds for `true`, a passed assertion or a linearizable history, and for `undefined` (see empty-results.ts).
-// - It's violated for a message, `[message, ...evidence]` or a history that isn't linearizable, and usually for
-//   `false`.
+// - It holds for `true`, a passed assertion or a yes from `linearizable` or `isolated`, and for `undefined` (see
+//   empty-results.ts).
+// - It's violated for a message, `[message, ...evidence]` or a no from those two, and usually for `false`.
 // - Other values, such as a promise, are mistakes in the test. They throw, so that no check passes by accident.
+import type { Anomaly } from '../isolation/transaction.ts';
 import { explainHistory } from '../linearizability/explanation.ts';
 import type { Linearizability } from '../linearizability/linearizability.ts';
 import { RuleBroken } from '../simulator/rule-broken.ts';
@@ -11,6 +12,7 @@ import { show } from '../simulator/show.ts';
 import { callingCheckLine } from '../simulator/stack.ts';
 import { describeUnfinishedAssertion, hasSentence, isPassedAssertion } from '../slips/results.ts';
 import { noteSlip, recordSlip } from '../slips/slips.ts';
+import { NothingToJudge } from './nothing-to-judge.ts';
 
 /** What's wrong, and the events or facts that show it. */
 type Violation<Evidence> = readonly [sentence: string, ...Evidence[]];
@@ -21,6 +23,7 @@ type Violation<Evidence> = readonly [sentence: string, ...Evidence[]];
  * @param invariant the function that returned the result
  * @param falseMeans is 'holds' in `property` and `Protocol`, where people's existing checks are written as `isBad && 'Why.'`
  * @throws RuleBroken if the result means neither "holds" nor "violated"
+ * @throws NothingToJudge for an empty history of transactions
  */
 export function readInvariantResult<Evidence>(
   result: unknown,
@@ -48,6 +51,8 @@ export function readInvariantResult<Evidence>(
   }
   const unfinishedAssertion = describeUnfinishedAssertion(result);
   if (unfinishedAssertion !== undefined) refuseResult(invariant, name, unfinishedAssertion);
+  if (isAnomaly(result)) return [result.sentence];
+  checkNotEmpty(result);
   const linearizability = Object(result) as Linearizability;
   if (linearizability.verdict === 'yes') return undefined;
   if (linearizability.verdict === 'no')
@@ -56,6 +61,17 @@ export function readInvariantResult<Evidence>(
     throw new RuleBroken('The history is too long to judge. Make fewer calls.', 'nowhere');
   const shown = typeof result === 'function' ? 'a function' : show(result);
   refuseResult(invariant, name, `${shown}, but it has to return true, or a sentence if it fails.`);
+}
+
+/** @throws NothingToJudge if a result is the isolation checker's verdict on an empty history */
+export function checkNotEmpty(result: unknown): void {
+  if (typeof result === 'object' && Object(result).verdict === 'empty')
+    throw new NothingToJudge('No transaction that reads anything has committed.');
+}
+
+/** Whether a result is a no from the isolation checker. */
+export function isAnomaly(result: unknown): result is Anomaly {
+  return Object(result).verdict === 'no' && Array.isArray(Object(result).cycle);
 }
 
 /** The times in a system's history count events, and would be taken for ms. */

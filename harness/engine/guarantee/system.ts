@@ -2,6 +2,7 @@
 // of fault, and predicates. The functions here validate a system and evaluate its predicates for every kind of search.
 // The folder system/ generates and plays its runs.
 import type { DrawnKind } from '../faults/plan.ts';
+import type { Isolation } from '../isolation/transaction.ts';
 import type { Operation } from '../linearizability/history.ts';
 import type { Linearizability } from '../linearizability/linearizability.ts';
 import { type ConnectionFaultName, databasesIn } from '../simulator/connection-faults.ts';
@@ -14,8 +15,13 @@ import { isLiteral, messageOf, show } from '../simulator/show.ts';
 import { assertionsSoFar } from '../slips/assertion-count.ts';
 import { isProgrammingError } from './system/bugs.ts';
 import { recordEmptyResult } from './system/empty-results.ts';
-import { Unreadable } from './system/unreadable.ts';
-import { locateInvariants, readInvariantResult } from './invariant-result.ts';
+import {
+  checkNotEmpty,
+  isAnomaly,
+  locateInvariants,
+  readInvariantResult,
+} from './invariant-result.ts';
+import { NothingToJudge } from './nothing-to-judge.ts';
 import { Broken, type Evidence } from './verdict.ts';
 
 /** Some processes, what happens to them, and what must be true of them. */
@@ -58,14 +64,15 @@ export type AnySystem = System<Makers, Makers>;
 export type FaultName = Exclude<keyof typeof KINDS, ConnectionFaultName>;
 
 /**
- * Fails if it throws, as `expect` does, or returns false, a sentence, or a no from `linearizable`. `history` has the calls
+ * Fails if it throws, as `expect` does, or returns false, a sentence, or a no from `linearizable` or `isolated`.
+ * `history` has the calls
  * that were made so far. `messagesIn(history)` and `notesIn(history)` have what the processes have sent and noted.
  */
 type Predicate<M, More extends unknown[] = []> = (
   processes: { readonly [Id in keyof M]: Made<M[Id]> },
   history: readonly Operation[],
   ...more: More
-) => boolean | string | Linearizability | void;
+) => boolean | string | Linearizability | Isolation | void;
 
 type OneOrMore<T> = T | readonly T[];
 
@@ -204,7 +211,7 @@ export function invoke(process: object, { id, method, argument }: MethodCall): u
 }
 
 /**
- * Returns false if the invariant can't be judged now, because what it reads is `Unreadable`.
+ * Returns the reason if the invariant can't be judged now.
  * @throws Broken unless the system's `invariant` or `eventually` is true of these processes
  */
 export function assertPredicate(
@@ -212,25 +219,27 @@ export function assertPredicate(
   name: 'invariant' | 'eventually',
   seen: readonly [processes: object, history: readonly Operation[], down?: readonly ProcessId[]],
   evidence?: () => Evidence,
-): boolean {
+): NothingToJudge | undefined {
   const predicate = system[name];
-  if (predicate === undefined) return true;
+  if (predicate === undefined) return undefined;
   let answer: unknown;
   const assertions = assertionsSoFar();
   try {
     // The empty id lifts the guards against clocks and randomness, because an assertion library may read the real
     // clock.
     answer = inCheck('', () => system[name]?.(seen[0] as never, seen[1], seen[2] ?? []));
+    checkNotEmpty(answer);
   } catch (error) {
-    if (error instanceof Unreadable && name === 'invariant') return false;
+    if (error instanceof NothingToJudge && name === 'invariant') return error;
     // A mistake in the test is no counterexample, and neither is a step that's still to do.
     if (isProgrammingError(error)) throw error;
     answer = messageOf(error) || false;
   }
   if (answer === undefined) recordEmptyResult(predicate, assertionsSoFar() !== assertions);
   const why = readInvariantResult(answer, predicate, name, 'fails')?.[0];
-  if (why === undefined) return true;
-  throw new Broken(`${name} failed: ${why}`, evidence?.(), name === 'eventually');
+  if (why === undefined) return undefined;
+  const shown = evidence && { ...evidence(), cycle: isAnomaly(answer) ? answer.cycle : undefined };
+  throw new Broken(`${name} failed: ${why}`, shown, name === 'eventually');
 }
 
 /** Removes from `unseen` each `sometimes` condition that is true of these processes. */
@@ -244,7 +253,7 @@ export function recordCoverage(
     try {
       answer = inCheck('', () => sometimes?.[name]?.(processes as never, history));
     } catch (error) {
-      if (!(error instanceof Unreadable)) throw error;
+      if (!(error instanceof NothingToJudge)) throw error;
     }
     if (answer === true) unseen.delete(name);
     else if (answer) refuse(`sometimes ${show(name)} has to return true or false.`);

@@ -1,5 +1,6 @@
 // The verdicts on a guarantee, and the errors with which a check objects to a run. A check calls `violated`, `stuck` or
 // one of their variants, which throw. failure.ts catches the error, and derives the kind of failure from its class.
+import type { Anomaly } from '../isolation/transaction.ts';
 import type { Trace, TraceEvent } from '../simulator/trace.ts';
 import type { Chart } from '../story/charts/chart.ts';
 
@@ -23,6 +24,8 @@ export interface Evidence {
   readonly trace: Trace;
   /** The entries that show it, the breaking one last. */
   readonly at: readonly (TraceEvent | undefined)[];
+  /** For an anomaly of transactions: the dependencies that contradict each other. */
+  readonly cycle?: Anomaly['cycle'] | undefined;
 }
 
 /** A check found a safety violation, or if `stuck`, a liveness violation. */
@@ -87,6 +90,19 @@ export function violated(
   ...at: readonly (TraceEvent | undefined)[]
 ): never {
   throw new Broken(sentence, trace && { trace, at }, false);
+}
+
+/**
+ * Ends a check as `violated` does, with a no from `isolated`. In a browser, its cycle is drawn above the run.
+ *
+ * @throws Broken always
+ */
+export function failsWithAnomaly(
+  { sentence, cycle }: Anomaly,
+  trace: Trace,
+  ...at: readonly (TraceEvent | undefined)[]
+): never {
+  throw new Broken(sentence, { trace, at, cycle }, false);
 }
 
 /** Ends a check with a violation of a safety property. The code is unsafe, and each guarantee that has this name among its `invariants` fails. */

@@ -22,7 +22,12 @@ export interface TraceData {
   readonly legend?: string;
   /** If the run was played in turns. */
   readonly turns?: readonly TurnData[];
+  /** If the run has an anomaly of transactions that a cycle proves. */
+  readonly cycle?: CycleData;
 }
+
+/** Transactions that each have to come before the next, and the last before the first. A `label` says why. */
+export type CycleData = readonly { readonly from: string; readonly label: string }[];
 
 /** The run to watch of an exercise without a tour. It has events and states, and no code. */
 export interface GoodRun {
@@ -87,7 +92,11 @@ type Contents = readonly (readonly [key: string, value: string])[];
  * traceData(trace, [3]).entries.map(({ words }) => words).join(', '); // → 'starts, sends ball to ben, starts, ball from anna'
  * ```
  */
-export function traceData(trace: Trace, marks: readonly number[]): TraceData {
+export function traceData(
+  trace: Trace,
+  marks: readonly number[],
+  cycle: CycleData = [],
+): TraceData {
   const texts = new DiskTexts();
   const views = processViewsIn(trace);
   const { legend } = trace as Trace & AnyFormatter;
@@ -96,6 +105,7 @@ export function traceData(trace: Trace, marks: readonly number[]): TraceData {
   const turns = turnData(trace, marks);
   return {
     ...(turns && { turns }),
+    ...(cycle.length > 0 && { cycle: cycle.map(({ from, label: why }) => ({ from, label: why })) }),
     ...(legend !== undefined && hasTokens && { legend }),
     processes: trace.processes,
     entries: trace.events.map((event) => ({

@@ -1,6 +1,14 @@
-/** Breaks text into lines of at most `width` characters, at spaces if possible. */
+/**
+ * Breaks text into lines of at most `width` characters, at spaces if possible. If a sentence goes on with a list, whose
+ * items each begin a line with `· `, the further lines of an item are indented.
+ */
 export function wrap(text: string, width: number): readonly string[] {
-  return text.split('\n').flatMap((paragraph) => wrapParagraph(paragraph, width));
+  return text.split('\n').flatMap((paragraph, nth) => {
+    if (nth === 0 || !paragraph.startsWith('· ')) return wrapParagraph(paragraph, width);
+    return wrapParagraph(paragraph.slice(2), width - 2).map(
+      (line, i) => (i === 0 ? '· ' : '  ') + line,
+    );
+  });
 }
 
 function wrapParagraph(text: string, width: number): readonly string[] {

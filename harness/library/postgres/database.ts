@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { fileURLToPath } from 'node:url';
 import { serialize } from 'node:v8';
 import { MessageChannel, receiveMessageOnPort, Worker } from 'node:worker_threads';
-import { Unreadable } from '../../engine/guarantee/system/unreadable.ts';
+import { NothingToJudge } from '../../engine/guarantee/nothing-to-judge.ts';
 import { Runaway } from '../../engine/simulator/runaway.ts';
 import { warnings } from '../test-lifecycle.ts';
 import type { KeeperOrder, KeeperReport } from './real/keeper.ts';
@@ -100,7 +100,7 @@ export class Database {
 
   /**
    * The committed rows that an invariant's query finds at the virtual time `nowMs`, from the cache if possible.
-   * @throws Unreadable while a transaction has locked one of its tables against readers
+   * @throws NothingToJudge while a transaction has locked one of its tables against readers
    */
   rows(sql: string, parameters: readonly unknown[], nowMs: number): object[] {
     const key = parameters.length > 0 ? sql + serialize(parameters).toString('latin1') : sql;
@@ -118,7 +118,10 @@ export class Database {
       this.#rows.set(key, found);
     }
     if (found.rows === 'locked')
-      throw new Unreadable("rows() can't read a table that an open transaction has locked.");
+      throw new NothingToJudge(
+        "rows() can't read a table that a transaction has locked. Look for one that never commits.",
+        { mayHideViolation: true },
+      );
     return found.rows.map((row) => ({ ...row }));
   }
 

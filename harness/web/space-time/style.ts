@@ -170,7 +170,7 @@ header { min-width: 0; padding: 0 var(--gutter) 8px; border-bottom: 1px solid va
 header .site-bar { margin: 0 calc(-1 * var(--gutter)) 12px; font-size: var(--ui); }
 .site-bar h1.where { display: block; font: inherit; white-space: normal; line-height: 1.25; }
 .framed .site-name, .framed .where::before { display: none; }
-#sentence { margin: 2px 0 6px; max-width: 150ch; }
+#sentence { margin: 2px 0 6px; max-width: 150ch; white-space: pre-line; }
 #promise { margin: 2px 0; font-size: var(--text); font-weight: 650; line-height: 1.25; }
 .large main { grid-template-columns: minmax(0, 1fr); }
 .large :is(#extras, #moment, .site-bar) { display: none; }

@@ -39,7 +39,8 @@ export function headlineOf(state: State): Headline {
   // The first sentence is the headline. The others say why.
   const [say = '', ...more] = sentenceIn(story).split(/(?<=[.!?]) (?=\S)/);
   if (reply?.look === 'good') more.push(`For 4 votes, ${state.answer} is right.`);
-  return [say, more.join(' '), look];
+  // The dependencies of a cycle are a list, with a line for each.
+  return [say, more.join(' ').replaceAll('. · ', '.\n· '), look];
 }
 
 /** What a run has broken, and in an outage what to do about it. */

@@ -6,6 +6,7 @@ import type { RecordedCall } from '../../../engine/story/recording/recording.ts'
 import { scorecardHtml } from '../../../engine/story/scorecard.ts';
 import type { ClusterView } from '../../../web/cluster/cluster.ts';
 import '../../../web/cluster/cluster.ts';
+import { cycleFigure } from '../../../web/cycle.ts';
 import { element, fill } from '../../../web/dom.ts';
 import { Html } from '../../../web/html.ts';
 import { ManualRun } from './play.ts';
@@ -35,6 +36,7 @@ export function showRun(state: State, pane: Pane): void {
   element('words').hidden = picture === undefined && chart === undefined;
   const { scorecard } = shownAchievement(state) ?? {};
   fill('scorecard', scorecard ? new Html(scorecardHtml(scorecard)) : '');
+  fill('cycle', picture?.trace.cycle ? cycleFigure(picture.trace.cycle) : '');
   showTurns(picture?.trace.turns);
   showChart(chart ?? shownAchievement(state)?.chart);
   if (element('story').textContent !== story) element('story').textContent = story;

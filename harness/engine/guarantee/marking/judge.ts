@@ -400,7 +400,7 @@ export function pictureOf(
   if (!trace?.events.some((event) => event.kind !== 'start')) return undefined;
   const sentence = failure === undefined ? promise : wholeSentence(failure);
   try {
-    return { sentence, trace: traceData(trace, failure?.marks ?? []) };
+    return { sentence, trace: traceData(trace, failure?.marks ?? [], failure?.cycle) };
   } catch {
     // The story still has the verdict, and says why a run can't be drawn.
     return undefined;

@@ -5,6 +5,7 @@ import type { Operation } from '../../linearizability/history.ts';
 import { count } from '../../simulator/show.ts';
 import type { Simulation } from '../../simulator/simulation.ts';
 import { STEPS } from '../../simulator/trace.ts';
+import type { NothingToJudge } from '../nothing-to-judge.ts';
 import { Caller } from './caller.ts';
 import { fieldsRead } from './fields-read.ts';
 import { breakingMessage, observe } from './observations.ts';
@@ -17,8 +18,8 @@ export interface RunSoFar {
   readonly history: readonly Operation[];
   /** Whether a timer is running, so that more could happen. */
   readonly isCutOff: () => boolean;
-  /** False if the invariant couldn't be judged after the latest event, because what it reads was locked. */
-  readonly isJudged: boolean;
+  /** The reason, if the invariant couldn't be judged after the latest event. */
+  unjudged?: NothingToJudge | undefined;
 }
 
 /** Advances a simulation, and decides when its run is over. */
@@ -53,7 +54,7 @@ export function* play(
   // A replay schedules all calls at the start, so each comes first in its ms. Rank -1 does that for a call added later.
   pacer.connect?.((call) => caller.schedule(call, -1));
   const isCutOff = () => world.ids.some((id) => world.machine(id).timers.running().length > 0);
-  const run = { world, history, isCutOff, isJudged: true };
+  const run: RunSoFar = { world, history, isCutOff };
   const processes = cachedProcesses(world);
   let checkedEntries = 0;
   const invariantFails = () => {
@@ -75,8 +76,8 @@ export function* play(
     const down = name === 'eventually' ? world.ids.filter((id) => !world.machine(id).up) : [];
     if (system[name] === undefined) return;
     try {
-      const isJudged = assertPredicate(system, name, [processes(), history, down], evidence);
-      if (name === 'invariant') run.isJudged = isJudged;
+      const unjudged = assertPredicate(system, name, [processes(), history, down], evidence);
+      if (name === 'invariant') run.unjudged = unjudged;
     } catch (error) {
       // For the report, run the failed check again, and record which fields it reads.
       if (trace.changes)
