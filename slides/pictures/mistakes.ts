@@ -336,6 +336,27 @@ export const mistakes: Readonly<Record<string, Mistake>> = {
       ['east', 86, '✗ tea is back', 'bad'],
     ],
   },
+  'write-skew': {
+    rows: ['alice', 'db', 'bob'],
+    letters: [
+      ['alice', 2, 'db', 9],
+      ['db', 10, 'alice', 17],
+      ['bob', 14, 'db', 21],
+      ['db', 22, 'bob', 29],
+      ['alice', 42, 'db', 49],
+      ['bob', 52, 'db', 59],
+      ['alice', 70, 'db', 77],
+      ['bob', 84, 'db', 91, 'bad'],
+    ],
+    words: [
+      ['alice', 10, 'reads x', '', 'close'],
+      ['bob', 21, 'reads y', '', 'closeBelow'],
+      ['alice', 42, 'appends to y', '', 'close'],
+      ['bob', 52, 'appends to x', '', 'closeBelow'],
+      ['alice', 72, 'commits', '', 'close'],
+      ['bob', 86, '✗ commits, too', 'bad', 'closeBelow'],
+    ],
+  },
   'two-removals': {
     rows: ['s1', 's2', 's3', 's4'],
     spans: [

@@ -9,6 +9,7 @@ import { protocols } from './protocols.ts';
 import { quorums } from './quorums.ts';
 import { requests } from './requests.ts';
 import { titles } from './titles.ts';
+import { transactions } from './transactions.ts';
 import drawnTours from './drawn-tours.json' with { type: 'json' };
 import { questions } from '../../harness/apps/playground/browser/questions.ts';
 import { still } from '../../harness/web/stage/still.ts';
@@ -25,6 +26,7 @@ export const pictures: Readonly<Record<string, string>> = {
   ...clocks,
   ...leaders,
   ...requests,
+  ...transactions,
   ...Object.fromEntries(
     Object.entries(mistakes).map(([name, { also = '', ...picture }]) => [
       name,

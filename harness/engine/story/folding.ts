@@ -7,6 +7,7 @@ import { Causes } from './causes.ts';
 import { type Cycle, cycleIn } from './cycle.ts';
 import type { Excerpt, ExcerptRow } from './excerpt.ts';
 import { highlightsIn } from './highlights.ts';
+import { label } from './label.ts';
 import { LIFE_AFTER } from './life.ts';
 import { processesIn } from './naming.ts';
 import { byRelevance, endsOf, essentialsIn } from './relevance.ts';
@@ -176,6 +177,9 @@ function isShown(event: TraceEvent, trace: Trace): boolean {
   // In the middle of a step, it matters how far the process got before it crashed.
   if (ON_DISK.has(event.kind) && after?.kind === 'crash' && after.at === event.at) return true;
   if (HIDDEN.has(event.kind) || isIdle(event, trace)) return false;
+  // A call needs no row of its own if its arrow has the same words.
+  const sends = event.kind === 'step' && after?.kind === 'send' && after.cause === event.index;
+  if (sends && label(after.message, trace.says) === event.label) return false;
   if (event.kind !== 'step' || after?.kind !== 'note' || after.cause !== event.index) return true;
   // A call needs no row of its own if it begins with a note that has the same verb, or names the operation.
   const [called, noted] = [event.label, after.text].map((text) => text.split(/[ ,]/)[0]);

@@ -4,7 +4,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve, sep } from 'node:path';
 import { UserError } from '../../base/user-error.js';
-import { isProject } from './curriculum.ts';
+import { isLateAddition } from './curriculum.ts';
 import { type Facts, factsIn, lacking } from './facts.ts';
 import { fromAsTyped, pasted, workingDirectory, typedPath } from './typed-path.ts';
 import { ROOT } from '../system/paths.js';
@@ -204,8 +204,8 @@ export function fitting(
   const fits = all.filter(({ id }) =>
     /^\d+$/.test(name) ? Number.parseInt(id, 10) === Number(name) : id.includes(name.toLowerCase()),
   );
-  // Course files and scripts may call an instructor's own exercise `22` or `gossip`, so a project gives way.
-  return fits.every(isProject) ? fits : fits.filter((each) => !isProject(each));
+  // Course files and scripts may call an instructor's own exercise `24` or `gossip`, so our later additions give way.
+  return fits.every(isLateAddition) ? fits : fits.filter((each) => !isLateAddition(each));
 }
 
 /** The exercise that a folder belongs to, if any. */

@@ -53,14 +53,15 @@ test("a number that two exercises share needs the folder's name", () => {
   expect(read('01-lamport', all).entries).toEqual([{ id: '01-lamport' }]);
 });
 
-test.each(['22', 'store'])("%s means an instructor's own exercise before a project", (name) => {
-  const project = findExercise('22-key-value-store');
-  const all = [project, { ...project, id: '22-my-store' }];
-  expect(read(`${name}\n${project.id}`, all).entries).toEqual([
-    { id: '22-my-store' },
-    { id: project.id },
-  ]);
-  expect(read(name, [project]).entries).toEqual([{ id: project.id }]);
+test.each([
+  ['22', '22-my-store', '22-key-value-store'],
+  ['store', '22-my-store', '22-key-value-store'],
+  ['24', '24-my-lock', '24-isolation-levels'],
+])("%s means an instructor's own %s before our later %s", (name, theirs, id) => {
+  const ours = findExercise(id);
+  const all = [ours, { ...ours, id: theirs }];
+  expect(read(`${name}\n${id}`, all).entries).toEqual([{ id: theirs }, { id }]);
+  expect(read(name, [ours]).entries).toEqual([{ id }]);
 });
 
 test('in the curriculum, each exercise comes after those that it needs', () => {

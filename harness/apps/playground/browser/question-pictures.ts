@@ -222,3 +222,23 @@ export function drawCutLog(send?: string): string {
     ],
   });
 }
+
+export function drawTwoDoctors(stays?: string): string {
+  const end = { yes: 'commits', no: 'is aborted' }[stays ?? ''] ?? '?';
+  const verdict = { yes: '✗ nobody is on call', no: 'bob stays', depends: 'which level?' }[
+    stays ?? ''
+  ];
+  const look = stays === 'yes' ? 'bad' : stays === 'depends' ? 'good' : '';
+  return timeLine({
+    rows: ['alice', 'bob'],
+    spans: [
+      ['alice', 0, 30, 'checks on Bob'],
+      ['bob', 10, 44, 'checks on Alice'],
+      ['alice', 40, 62, 'signs off'],
+      ['bob', 50, 72, 'signs off'],
+      ['alice', 65, 86, 'commits'],
+      ['bob', 76, 100, end, look],
+    ],
+    words: [['bob', 82, verdict ?? 'does one stay?', look, 'below']],
+  });
+}

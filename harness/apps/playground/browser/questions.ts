@@ -387,4 +387,28 @@ export const questions: Readonly<Record<string, WarmUpQuestion>> = {
     },
     draws: pictures.drawCutLog,
   }),
+
+  '24': question({
+    asks: 'Two doctors sign off. Is one still on call?',
+    more: 'Alice and Bob are on call. Each checks in a transaction that the other still is, and then signs off. Does one always stay: yes, no, or depends?',
+    line: 'stays = ',
+    says: {
+      yes: [
+        'bad',
+        'Nobody is on call.',
+        'Both have checked before either has committed, and many databases allow that by default.',
+      ],
+      no: [
+        'bad',
+        'A database can prevent it.',
+        'It can refuse the second commit, because what that transaction has read is out of date.',
+      ],
+      depends: [
+        'good',
+        'Right: on the isolation level.',
+        'Only serializable transactions behave as if they ran one after the other.',
+      ],
+    },
+    draws: pictures.drawTwoDoctors,
+  }),
 };

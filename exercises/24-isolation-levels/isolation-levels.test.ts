@@ -1,0 +1,211 @@
+import fc from 'fast-check';
+import { fuzzing, isolated, messagesIn, safety } from '#harness';
+import { Client } from './checks/client.ts';
+import { transactionsIn } from './checks/history.ts';
+import { Database, type Message } from './isolation-levels.ts';
+
+// ── The main property: serializable transactions seem to run one after the other ─────────────────
+
+const step = fc.constantFrom('read x', 'read y', 'append to x', 'append to y');
+/** The argument of one call of `run`: a transaction of two or three steps. */
+const oneTransaction = fc.tuple(fc.array(step, { minLength: 2, maxLength: 3 }));
+
+const mainProperty = fuzzing(
+  {
+    // Who runs: each name gets an instance of its class. A `Client` asks for the level serializable.
+    processes: { db: Database },
+    clients: { alice: Client, bob: Client, carol: Client },
+
+    // What is generated: calls such as alice.run(['read x', 'append to y']) at random times, and faults of these kinds.
+    calls: {
+      alice: { run: oneTransaction },
+      bob: { run: oneTransaction },
+      carol: { run: oneTransaction },
+    },
+    faults: ['delay', 'duplicate'],
+
+    // What must hold after every step: some order of the transactions explains all that they have read.
+    // `transactionsIn` collects each one's steps from the database's replies, and `isolated` judges them.
+    invariant(_processes, history) {
+      const transactions = transactionsIn(messagesIn<Message>(history));
+      return isolated(transactions, 'serializable');
+    },
+  },
+  // The number of runs. More runs find rarer bugs.
+  { budget: 1_000 },
+);
+
+// The guarantee `serializable` plays a few of these runs. To play all, or to begin your own property,
+// copy the lines above into mine.test.ts in this folder, add the line below, and run `npm test 24`.
+//
+//   safety('my-property', 'Transactions are serializable.', {}, mainProperty);
+//
+// In a project of your own, `await fuzz(…)` takes the same arguments: see docs/library/README.md.
+
+// ── The grader: all guarantees, with their points ────────────────────────────────────────────────
+
+import { drawnAs, firstRuns, property } from '#harness';
+import { transactions } from './checks/formatter.ts';
+import { keepsTo } from './checks/rules.ts';
+import { covers, playAt } from './checks/runs.ts';
+import { longReader, schedules, table } from './checks/schedules.ts';
+
+drawnAs(transactions);
+
+// Each guarantee plays its tables, and then generated schedules. In a table, time runs down, and each client has a
+// column. Transactions that are still open in the end commit, from left to right, and then an audit reads every key.
+// The tables show no results, because `keepsTo` has the isolation checker judge whatever the database answers.
+
+safety(
+  'own-appends',
+  'A transaction sees its own appends, and later ones see them if it has committed.',
+  { points: 10, runs: 20, explains: ['answers', 'lists'] },
+  property({
+    examples: [
+      table(`
+           alice
+        1  append to x
+        2  read x
+        3  read y`),
+      table(`
+           alice
+        1  append to x
+        2  append to x
+        3  commit
+        4  append to x`),
+    ],
+    generate: { rows: schedules(1) },
+    run: playAt('read committed'),
+    invariant: keepsTo('read committed'),
+  }),
+);
+
+safety(
+  'read-committed',
+  'At read committed, a read shows all committed appends, and none of other open transactions.',
+  { points: 20, runs: 60, covers, explains: ['newest version'] },
+  property({
+    examples: [
+      table(`
+           alice          bob
+        1  append to x
+        2                 read x
+        3  abort`),
+      table(`
+           alice          bob
+        1  read x
+        2                 append to x
+        3                 commit
+        4  read x`),
+      table(`
+           alice          bob
+        1  append to x
+        2                 append to x`),
+    ],
+    generate: { rows: schedules(3) },
+    run: playAt('read committed'),
+    invariant: keepsTo('read committed'),
+  }),
+);
+
+// Only alice uses a snapshot here. She only reads, and the others only append, so no commit can be refused.
+safety(
+  'snapshot-reads',
+  'All reads from a snapshot show the moment at which their transaction began.',
+  { points: 15, runs: 60, covers },
+  property({
+    examples: [
+      table(`
+           alice          bob
+        1  read x
+        2                 append to x
+        3                 append to y
+        4                 commit
+        5  read y`),
+      longReader(3),
+      longReader(40),
+    ],
+    generate: { rows: schedules(3, (who) => (who === 'alice' ? ['read'] : ['append to'])) },
+    run: playAt('read committed', { alice: 'snapshot isolation' }),
+    invariant: keepsTo('snapshot isolation'),
+  }),
+);
+
+safety(
+  'snapshot-isolation',
+  'At snapshot isolation, no update is lost, and the only anomaly is write skew.',
+  { points: 20, runs: 200, covers },
+  property({
+    examples: [
+      table(`
+           alice          bob
+        1  read x
+        2                 read x
+        3  append to x
+        4                 append to x`),
+      table(`
+           alice          bob
+        1                 append to y
+        2                 commit
+        3                 read x
+        4  append to x
+        5                 append to x
+        6                 append to y`),
+    ],
+    generate: { rows: schedules(4) },
+    run: playAt('snapshot isolation'),
+    invariant: keepsTo('snapshot isolation'),
+  }),
+);
+
+safety(
+  'serializable',
+  'Serializable transactions see what they would see if they ran one after the other.',
+  { points: 20, runs: 400, covers },
+  property({
+    examples: [
+      table(`
+           alice          bob
+        1  read x
+        2                 read y
+        3  append to y
+        4                 append to x`),
+    ],
+    generate: { rows: schedules(4) },
+    run: playAt('serializable'),
+    invariant: keepsTo('serializable'),
+  }),
+  firstRuns(15, mainProperty),
+);
+
+// Every guarantee refuses a needless abort. This one looks for them, with clients at different levels.
+safety(
+  'no-needless-abort',
+  'A commit is only refused if an overlapping transaction is in its way.',
+  { points: 15, runs: 60, covers, explains: ['needless abort'] },
+  property({
+    examples: [
+      table(`
+           alice          bob
+        1  append to x
+        2  commit
+        3  read x
+        4  append to x`),
+      table(`
+           alice          bob
+        1  read x
+        2  append to x
+        3                 append to y
+        4                 commit`),
+      table(`
+           alice          bob
+        1                 read x
+        2                 append to y
+        3  append to x
+        4  commit`),
+    ],
+    generate: { rows: schedules(4) },
+    run: playAt('serializable', { bob: 'snapshot isolation', carol: 'read committed' }),
+    invariant: keepsTo('read committed'),
+  }),
+);

@@ -1,0 +1,287 @@
+import { mistakes } from '#harness';
+
+const NEWEST = 'return [...(newest?.items ?? []), ...ownItems(transaction, key)];';
+const VISIBLE = 'return [...(visible?.items ?? []), ...ownItems(transaction, key)];';
+const FINDS_VERSION = '.findLast(({ commit }) => commit <= transaction.snapshot)';
+const NEW_LIST = 'const items = this.readCommitted(transaction, key);';
+const ADDS_VERSION = '[...this.versionsOf(key), { commit: this.commits, items }]';
+const WRITE_CONFLICT = 'transaction.appends.some(({ key }) => this.hasChanged(key, transaction))';
+const READ_CONFLICT = 'transaction.reads.some((key) => this.hasChanged(key, transaction))';
+const OPEN_ITEMS =
+  '...Object.values(this.open).filter((other) => other !== transaction).flatMap((other) => ownItems(other, key))';
+
+export default mistakes({
+  "doesn't read its own appends": {
+    edit: [
+      [NEWEST, 'return newest?.items ?? [];'],
+      [
+        NEW_LIST,
+        'const items = [...this.readCommitted(transaction, key), ...ownItems(transaction, key)];',
+      ],
+    ],
+    breaks: 'own-appends',
+    lesson:
+      "A transaction's appends are in no version before it commits, so a read has to add them.",
+  },
+  'reads its own appends to other keys': {
+    edit: ['appends.filter((append) => append.key === key).map(', 'appends.map('],
+    breaks: 'own-appends',
+    lesson: "`appends` has the transaction's items for all keys.",
+  },
+  'commits only the last append to a key': {
+    edit: [
+      NEW_LIST,
+      'const items = [...(this.versionsOf(key).at(-1)?.items ?? []), ...ownItems(transaction, key).slice(-1)];',
+    ],
+    breaks: 'own-appends',
+    lesson:
+      'A transaction may append to one key several times, and all of those items commit together.',
+  },
+  'commits all its items once for each append': {
+    edit: [
+      'new Set(transaction.appends.map((append) => append.key))',
+      'transaction.appends.map((append) => append.key)',
+    ],
+    breaks: 'own-appends',
+    lesson: 'If a new version gets all items for its key, then each key may only get one.',
+  },
+  'reads the oldest version': {
+    edit: ['this.versionsOf(key).at(-1);', 'this.versionsOf(key)[0];'],
+    breaks: 'own-appends',
+    lesson: 'The versions are kept oldest first, so the newest is the last.',
+  },
+  'builds a new version on its snapshot': {
+    edit: [NEW_LIST, 'const items = this.readSnapshot(transaction, key);'],
+    breaks: 'read-committed',
+    lesson:
+      'At read committed, another transaction may have committed to this key in the meantime. A new version has to build on the newest one, or it erases those items.',
+  },
+  'reads from its snapshot at read committed': {
+    edit: [
+      [
+        "level === 'read committed'\n          ? this.readCommitted(transaction, key)",
+        "level === 'read committed'\n          ? this.readSnapshot(transaction, key)",
+      ],
+    ],
+    breaks: 'read-committed',
+    lesson:
+      'That causes no anomaly, but it is another level. Code that polls a key within one transaction would never see it change.',
+  },
+  'shows the appends of open transactions': {
+    edit: [
+      [NEWEST, `return [...(newest?.items ?? []), ${OPEN_ITEMS}, ...ownItems(transaction, key)];`],
+      [
+        VISIBLE,
+        `return [...(visible?.items ?? []), ${OPEN_ITEMS}, ...ownItems(transaction, key)];`,
+      ],
+      [
+        NEW_LIST,
+        'const items = [...(this.versionsOf(key).at(-1)?.items ?? []), ...ownItems(transaction, key)];',
+      ],
+    ],
+    breaks: 'read-committed',
+    lesson:
+      'An open transaction may still be aborted, and then the reader has seen something that never happened.',
+    switch: {
+      title: 'Hide open transactions',
+      rank: 1,
+      step: 2,
+      flaw: "A read also shows the appends of transactions that haven't committed.",
+      rule: 'A read only shows what is committed, because an open transaction may still be aborted.',
+      hint: 'Let alice append and then abort, and let bob read in between.',
+      win: [
+        'alice appends to y, and aborts',
+        'bob reads y, and appends to x',
+        'alice → db append',
+        'bob → db read',
+        'db → alice appended',
+        'alice → db abort',
+        'db → bob list',
+        'bob → db append',
+        'db → bob appended',
+        'bob → db commit',
+      ],
+    },
+  },
+  'always reads the newest version': {
+    classic: true,
+    edit: [FINDS_VERSION, '.at(-1)'],
+    breaks: 'snapshot-reads',
+    keeps: ['own-appends', 'read-committed'],
+    lesson:
+      'Each read is right for its own moment, but two reads then show two moments, and a commit can come between them.',
+    switch: {
+      title: 'Read from the snapshot',
+      rank: 2,
+      step: 3,
+      flaw: 'Each read shows the newest version, as at read committed.',
+      rule: 'All reads of a transaction show the moment at which it began, so it sees all of a commit or nothing.',
+      hint: 'Let alice read both keys, and let all of a transaction of bob happen between her two reads.',
+      opening: {
+        moves: ['alice reads x and y', 'bob appends to x and y'],
+        position: 'Alice wants to read x and y, and Bob wants to change both.',
+      },
+      win: [
+        'alice → db read',
+        'db → alice list',
+        'bob → db append',
+        'db → bob appended',
+        'bob → db append 2',
+        'db → bob appended 2',
+        'bob → db commit',
+        'alice → db read 2',
+        'db → alice list 2',
+        'alice → db commit',
+      ],
+    },
+  },
+  'leaves the last commit out of its snapshot': {
+    edit: ['commit <= transaction.snapshot', 'commit < transaction.snapshot'],
+    breaks: 'snapshot-reads',
+    bet: 'Compare a version with the snapshot by `<` instead of `<=`. Which guarantee does that break?',
+    lesson:
+      '`snapshot` is the number of the last commit before the transaction began, so that commit belongs to it.',
+  },
+  'reads the first version that its snapshot has': {
+    edit: ['.findLast(', '.find('],
+    breaks: 'snapshot-reads',
+    lesson: 'All older versions are in the snapshot, too. The one to read is the newest of them.',
+  },
+  'reads the newest version if its snapshot has none': {
+    edit: [FINDS_VERSION, `${FINDS_VERSION} ?? this.versionsOf(key).at(-1)`],
+    breaks: 'snapshot-reads',
+    lesson: 'If a key had no version when the transaction began, its list was empty then.',
+  },
+  'numbers a commit after it has written': {
+    edit: ['{ commit: this.commits, items }', '{ commit: this.commits - 1, items }'],
+    breaks: 'snapshot-reads',
+    lesson:
+      'Open transactions have the old number as their snapshot, so they would see this commit.',
+  },
+  'keeps only the newest version': {
+    edit: [ADDS_VERSION, '[{ commit: this.commits, items }]'],
+    breaks: 'snapshot-reads',
+    lesson: 'An open transaction may still need an older one.',
+  },
+  'keeps only the last twenty versions': {
+    edit: [ADDS_VERSION, `${ADDS_VERSION}.slice(-20)`],
+    breaks: 'snapshot-reads',
+    lesson:
+      "A version can only go once no open transaction's snapshot needs it, however old it is.",
+  },
+  'forgets its own appends in a snapshot': {
+    edit: [VISIBLE, 'return visible?.items ?? [];'],
+    breaks: 'snapshot-isolation',
+    lesson: 'At every level, a transaction sees what it has appended itself.',
+  },
+  'leaves its snapshot once it has appended': {
+    edit: [
+      FINDS_VERSION,
+      '.findLast(({ commit }) => commit <= transaction.snapshot || ownItems(transaction, key).length > 0)',
+    ],
+    breaks: 'snapshot-isolation',
+    lesson:
+      'Its commit will be refused, but until then its client acts on reads that contradict each other.',
+  },
+  'lets both writers commit': {
+    classic: true,
+    edit: [WRITE_CONFLICT, 'false'],
+    breaks: 'snapshot-isolation',
+    keeps: ['own-appends', 'read-committed', 'snapshot-reads'],
+    sparesOpening:
+      'It runs at serializable, where the check of the reads also stops a lost update.',
+    lesson:
+      'Both have decided what to write from the same old list. Only the first may commit, and the other has to begin again.',
+  },
+  'checks only its first append': {
+    edit: [WRITE_CONFLICT, 'this.hasChanged(transaction.appends[0]!.key, transaction)'],
+    breaks: 'snapshot-isolation',
+    lesson: 'One changed key is enough for a conflict, wherever it comes in the transaction.',
+  },
+  'lets the last key with a version decide': {
+    edit: [
+      WRITE_CONFLICT,
+      'transaction.appends.filter(({ key }) => this.versionsOf(key).length > 0).slice(-1).some(({ key }) => this.hasChanged(key, transaction))',
+    ],
+    breaks: 'snapshot-isolation',
+    lesson: 'A loop that overwrites its result forgets the conflict at an earlier key.',
+  },
+  'checks only the keys that it has also read': {
+    edit: [
+      WRITE_CONFLICT,
+      'transaction.appends.some(({ key }) => transaction.reads.includes(key) && this.hasChanged(key, transaction))',
+    ],
+    breaks: 'snapshot-isolation',
+    lesson:
+      "A blind append still lands behind the other commit's items. So the transaction comes after that commit, although its snapshot lacks it.",
+  },
+  'aborts every writer': {
+    edit: [WRITE_CONFLICT, 'true'],
+    breaks: 'no-needless-abort',
+    lesson: 'A database that commits nothing has no anomalies, and no use.',
+  },
+  'takes the commit of its snapshot for a conflict': {
+    edit: ['commit > snapshot', 'commit >= snapshot'],
+    breaks: 'no-needless-abort',
+    bet: 'Look for a conflict with `>=` instead of `>`. That only aborts more. Which guarantee does it break?',
+    lesson:
+      "The transaction has seen that commit, so it isn't in its way. A retry would fail in the same way for ever.",
+  },
+  'aborts after any other commit': {
+    edit: [READ_CONFLICT, 'this.commits > transaction.snapshot'],
+    breaks: 'no-needless-abort',
+    lesson: 'That is serializable, but then no two writers can overlap, even on different keys.',
+  },
+  'checks its reads at snapshot isolation, too': {
+    edit: [WRITE_CONFLICT, `${WRITE_CONFLICT} || this.hasReadConflict(transaction)`],
+    breaks: 'no-needless-abort',
+    lesson:
+      'People choose snapshot isolation because it aborts less. It only looks at the keys that both have changed.',
+  },
+  'calls snapshot isolation serializable': {
+    classic: true,
+    edit: [READ_CONFLICT, 'false'],
+    breaks: 'serializable',
+    breaksNoOther: true,
+    lesson:
+      'Each of two transactions can change what the other has read. They write to different keys, so there is no write conflict.',
+    switch: {
+      title: 'Check your reads',
+      rank: 3,
+      step: 5,
+      flaw: 'A transaction may commit although a key that it has read has changed.',
+      rule: 'A transaction only commits if all that it has read is still current, so it could have run alone at that moment.',
+      hint: 'Let both read before either commits.',
+      opening: {
+        moves: ['alice reads x, and appends to y', 'bob reads y, and appends to x'],
+        position: 'Alice and Bob each want to read one key, and then change the other.',
+      },
+      win: [
+        'alice → db read',
+        'bob → db read',
+        'db → alice list',
+        'db → bob list',
+        'alice → db append',
+        'bob → db append',
+        'db → alice appended',
+        'db → bob appended',
+        'alice → db commit',
+        'bob → db commit',
+      ],
+    },
+  },
+  'needs all its reads to have changed': {
+    edit: ['transaction.reads.some(', 'transaction.reads.length > 0 && transaction.reads.every('],
+    breaks: 'serializable',
+    lesson: 'One outdated read is enough for a wrong decision.',
+  },
+  "doesn't check a key that was empty": {
+    edit: [
+      READ_CONFLICT,
+      'transaction.reads.some((key) => this.readSnapshot(transaction, key).length > 0 && this.hasChanged(key, transaction))',
+    ],
+    breaks: 'serializable',
+    lesson:
+      'Finding nothing is a read, too. Two transactions that each check that a name is free would both take it.',
+  },
+});
