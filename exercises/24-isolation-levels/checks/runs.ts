@@ -45,7 +45,8 @@ export function playAt(level: Level, others: Readonly<Record<string, Level>> = {
         play(who, step);
         if (times !== undefined) play(who, 'commit');
       }
-    for (const { client, outcome } of history()) if (outcome === 'unknown') play(client, 'commit');
+    const open = history().filter(({ outcome }) => outcome === 'unknown');
+    for (const who of names) if (open.some(({ client }) => client === who)) play(who, 'commit');
     const played = history();
     const keys = new Set(played.flatMap(({ steps }) => steps.map(({ key }) => key)));
     for (const key of keys) play(AUDIT, `read ${key}`);
