@@ -55,6 +55,7 @@ drawnAs(transactions);
 // Each guarantee plays its tables, and then generated schedules. In a table, time runs down, and each client has a
 // column. Transactions that are still open in the end commit, from left to right, and then an audit reads every key.
 // The tables show no results, because `keepsTo` has the isolation checker judge whatever the database answers.
+// `schedules(4)` generates such tables for up to four clients. docs/checks.md explains `covers` and `explains`.
 
 safety(
   'own-appends',
@@ -108,7 +109,7 @@ safety(
   }),
 );
 
-// Only alice uses a snapshot here. She only reads, and the others only append, so no commit can be refused.
+// Only alice uses a snapshot here. She commits no append, so no commit can be refused.
 safety(
   'snapshot-reads',
   'All reads from a snapshot show the moment at which their transaction began.',
@@ -122,6 +123,11 @@ safety(
         3                 append to y
         4                 commit
         5  read y`),
+      table(`
+           alice
+        1  append to x
+        2  read x
+        3  abort`),
       longReader(3),
       longReader(40),
     ],
@@ -178,7 +184,8 @@ safety(
   firstRuns(15, mainProperty),
 );
 
-// Every guarantee refuses a needless abort. This one looks for them, with clients at different levels.
+// Every guarantee refuses a needless abort. This one looks for them, with clients at different levels, so only the
+// promises of the weakest level hold for the whole history.
 safety(
   'no-needless-abort',
   'A commit is only refused if an overlapping transaction is in its way.',

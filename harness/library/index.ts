@@ -15,7 +15,7 @@ export { type Model, register } from '../engine/linearizability/models.ts';
 export { isolated } from '../engine/isolation/isolation.ts';
 export type {
   Anomaly,
-  Isolation,
+  IsolationResult,
   IsolationLevel,
   Transaction,
   TransactionStep,

@@ -53,7 +53,7 @@ function withGap(cycle: CycleData): CycleData {
 }
 
 export const CYCLE_STYLE = `
-.cycle { display: flex; flex-wrap: wrap; align-items: center; gap: 0 16px; margin: 4px 0; }
+.cycle { display: flex; flex-wrap: wrap; align-items: center; gap: 0 16px; margin: 4px 0 12px; }
 .cycle svg { max-width: 100%; height: auto; font: 13px var(--prose); text-anchor: middle; fill: var(--ink); }
 .cycle rect { fill: var(--broken-soft); stroke: var(--broken); stroke-width: 1.5; }
 .cycle path { fill: none; stroke: var(--broken); stroke-width: 1.5; }

@@ -30,7 +30,7 @@ export const transactions: Readonly<Record<string, string>> = {
     words: [
       ['alice', 8, 'reads'],
       ['bob', 36, 'appends', '', 'below'],
-      ['alice', 80, "✗ sees half of bob's", 'bad'],
+      ['alice', 80, '✗ half of a commit', 'bad'],
     ],
   }),
   'first-committer-wins': timeLine({

@@ -171,7 +171,7 @@ export default mistakes({
   },
   'forgets its own appends in a snapshot': {
     edit: [VISIBLE, 'return visible?.items ?? [];'],
-    breaks: 'snapshot-isolation',
+    breaks: 'snapshot-reads',
     lesson: 'At every level, a transaction sees what it has appended itself.',
   },
   'leaves its snapshot once it has appended': {
@@ -246,11 +246,12 @@ export default mistakes({
     lesson:
       'Each of two transactions can change what the other has read. They write to different keys, so there is no write conflict.',
     switch: {
-      title: 'Check your reads',
+      title: 'Prevent write skew',
       rank: 3,
       step: 5,
-      flaw: 'A transaction may commit although a key that it has read has changed.',
-      rule: 'A transaction only commits if all that it has read is still current, so it could have run alone at that moment.',
+      isPuzzle: true,
+      flaw: 'A commit is only refused if another one has changed the same key.',
+      rule: 'Transactions that change different keys can still contradict each other, so serializable needs one more check.',
       hint: 'Let both read before either commits.',
       opening: {
         moves: ['alice reads x, and appends to y', 'bob reads y, and appends to x'],

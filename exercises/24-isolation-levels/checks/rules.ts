@@ -13,7 +13,7 @@ import type { Level, Message } from '../isolation-levels.ts';
 import { listText } from './formatter.ts';
 import { type ClientTransaction, conflicts, messagesOf, transactionsIn } from './history.ts';
 
-declareRules({ rules: ['answers', 'lists', 'newest version', 'needless abort'] });
+declareRules({ rules: ['answers', 'lists', 'own appends', 'newest version', 'needless abort'] });
 
 /** Returns an invariant that judges each reply of the database in turn, and throws for the first that's wrong. */
 export function keepsTo(level: Level) {
@@ -120,6 +120,16 @@ function checkRead({ trace, history, sends, transaction: reader }: RunSoFar): vo
     breaksRule(
       'lists',
       `${reader.name} read ${key}, and got ${show(items)}. A read returns the items as a list of strings, which is [] for a new key.`,
+      trace,
+      reply,
+    );
+  const own = reader.steps.flatMap((step) =>
+    step.type === 'append' && step.key === key ? step.item : [],
+  );
+  if (own.length > 0 && String(items.slice(-own.length)) !== String(own))
+    breaksRule(
+      'own appends',
+      `${reader.name} read ${key} as ${listText(items)}, but that list has to end in the transaction's own appends, ${listText(own)}.`,
       trace,
       reply,
     );

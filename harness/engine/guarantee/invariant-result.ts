@@ -65,13 +65,18 @@ export function readInvariantResult<Evidence>(
 
 /** @throws NothingToJudge if a result is the isolation checker's verdict on an empty history */
 export function checkNotEmpty(result: unknown): void {
-  if (typeof result === 'object' && Object(result).verdict === 'empty')
+  if (verdictIn(result) === 'empty')
     throw new NothingToJudge('No transaction that reads anything has committed.');
 }
 
 /** Whether a result is a no from the isolation checker. */
 export function isAnomaly(result: unknown): result is Anomaly {
-  return Object(result).verdict === 'no' && Array.isArray(Object(result).cycle);
+  return verdictIn(result) === 'no' && Array.isArray(Object(result).cycle);
+}
+
+/** A result may also be an assertion, which throws when it's asked for a property that it doesn't have. */
+function verdictIn(result: unknown): unknown {
+  return Object.getOwnPropertyDescriptor(Object(result), 'verdict')?.value;
 }
 
 /** The times in a system's history count events, and would be taken for ms. */

@@ -2,7 +2,7 @@
 // of fault, and predicates. The functions here validate a system and evaluate its predicates for every kind of search.
 // The folder system/ generates and plays its runs.
 import type { DrawnKind } from '../faults/plan.ts';
-import type { Isolation } from '../isolation/transaction.ts';
+import type { IsolationResult } from '../isolation/transaction.ts';
 import type { Operation } from '../linearizability/history.ts';
 import type { Linearizability } from '../linearizability/linearizability.ts';
 import { type ConnectionFaultName, databasesIn } from '../simulator/connection-faults.ts';
@@ -72,7 +72,7 @@ type Predicate<M, More extends unknown[] = []> = (
   processes: { readonly [Id in keyof M]: Made<M[Id]> },
   history: readonly Operation[],
   ...more: More
-) => boolean | string | Linearizability | Isolation | void;
+) => boolean | string | Linearizability | IsolationResult | void;
 
 type OneOrMore<T> = T | readonly T[];
 

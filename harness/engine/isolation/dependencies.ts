@@ -5,7 +5,7 @@
 //   snapshot isolation   those without two rw dependencies in a row (Cerone and Gotsman 2016)
 //   serializable         all
 import { type KeyHistory, type ListHistories, type ListRead, UNSEEN } from './lists.ts';
-import { Graph, shortestCycle } from './shortest-cycle.ts';
+import { LabelledGraph, shortestCycle } from './shortest-cycle.ts';
 import type { IsolationLevel, Transaction } from './transaction.ts';
 
 /** What shows a dependency: the read for `wr` and `rw`, and the list for `ww`. */
@@ -87,7 +87,7 @@ export function findDependencyCycle(
 class DependencyGraph {
   readonly #history: Transactions;
   readonly #lists: ListHistories;
-  readonly #graph: Graph;
+  readonly #graph: LabelledGraph;
   /** What to add to a transaction's place to get its exit. It's 0 if the level needs no exits. */
   readonly #exits: number;
   /** Whether each transaction has taken effect. One with an unknown outcome has if a read shows it. */
@@ -101,7 +101,7 @@ class DependencyGraph {
     const appends = keys.reduce((sum, list) => sum + list.appends.size, 0);
     // Real time takes three edges for each transaction.
     const edges = 2 * (reads.length + appends) + 3 * history.length + this.#exits;
-    this.#graph = new Graph(history.length + this.#exits, edges);
+    this.#graph = new LabelledGraph(history.length + this.#exits, edges);
     const counts = history.map(({ outcome }) => outcome === 'committed');
     for (const { order } of keys) for (const { by } of order) counts[by] = true;
     this.#counts = counts;

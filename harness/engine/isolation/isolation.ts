@@ -12,7 +12,7 @@ import { findDependencyCycle, findLostUpdate, findStaleRead } from './dependenci
 import { checkShape } from './history-shape.ts';
 import { collectLists } from './lists.ts';
 import {
-  type Isolation,
+  type IsolationResult,
   ISOLATION_LEVELS,
   type IsolationLevel,
   type Transaction,
@@ -47,7 +47,7 @@ export function isolated(
   history: readonly Transaction[],
   level: IsolationLevel,
   { realTime = false }: IsolationOptions = {},
-): Isolation {
+): IsolationResult {
   if (!ISOLATION_LEVELS.includes(level))
     throw new BadHistory(
       `There's no isolation level ${show(level)}, only ${ISOLATION_LEVELS.map((it) => `'${it}'`).join(', ')}.`,

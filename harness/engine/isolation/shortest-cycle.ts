@@ -3,7 +3,7 @@
 // here is recursive, because a cycle may be longer than the call stack allows.
 
 /** A directed graph whose vertices are numbers from 0. Its edges are kept in typed arrays, as linked lists. */
-export class Graph {
+export class LabelledGraph {
   vertexCount: number;
   edgeCount = 0;
   /** Four numbers for each edge: its source, its target, its label, and a link to the source's next edge. */
@@ -49,7 +49,7 @@ export interface CycleEdge {
  * Returns the edges of a shortest cycle in their order, without the free ones. In a huge component whose cycles are all
  * long, proving that none is shorter would take quadratic time, so the search then settles for the shortest so far.
  */
-export function shortestCycle(graph: Graph): readonly CycleEdge[] | undefined {
+export function shortestCycle(graph: LabelledGraph): readonly CycleEdge[] | undefined {
   const firstEdges = linkEdges(graph);
   const components = findComponents(graph, firstEdges);
   if (components === undefined) return undefined;
@@ -71,7 +71,7 @@ export function shortestCycle(graph: Graph): readonly CycleEdge[] | undefined {
 }
 
 /** Chains the edges of each vertex together, and returns where each chain begins in `edges`. */
-function linkEdges({ edges, edgeCount, vertexCount }: Graph): Int32Array {
+function linkEdges({ edges, edgeCount, vertexCount }: LabelledGraph): Int32Array {
   const firstEdges = new Int32Array(vertexCount).fill(NONE);
   for (let at = (edgeCount - 1) * WIDTH; at >= 0; at -= WIDTH) {
     edges[at + NEXT] = firstEdges[edges[at + FROM]!]!;
@@ -82,7 +82,7 @@ function linkEdges({ edges, edgeCount, vertexCount }: Graph): Int32Array {
 
 /** Gives each vertex the number of its component, or `ALONE` if it's in no cycle. Undefined if there's no cycle at all. */
 function findComponents(
-  { edges, vertexCount }: Graph,
+  { edges, vertexCount }: LabelledGraph,
   firstEdges: Int32Array,
 ): Int32Array | undefined {
   const components = new Int32Array(vertexCount).fill(OPEN);
@@ -133,7 +133,11 @@ class CycleSearch {
   readonly #reachedFrom: Int32Array;
   readonly #reachedBy: Int32Array;
 
-  constructor({ edges, vertexCount }: Graph, firstEdges: Int32Array, components: Int32Array) {
+  constructor(
+    { edges, vertexCount }: LabelledGraph,
+    firstEdges: Int32Array,
+    components: Int32Array,
+  ) {
     this.#edges = edges;
     this.#firstEdges = firstEdges;
     this.#components = components;
@@ -181,7 +185,7 @@ class CycleSearch {
   }
 }
 
-// The places of an edge's numbers in `Graph.edges`.
+// The places of an edge's numbers in `LabelledGraph.edges`.
 const FROM = 0;
 const TO = 1;
 const LABEL = 2;

@@ -68,4 +68,4 @@ export interface Anomaly {
 }
 
 /** The verdict on a history. It's `empty` if no committed transaction has read anything, so nothing could be judged. */
-export type Isolation = { readonly verdict: 'yes' } | { readonly verdict: 'empty' } | Anomaly;
+export type IsolationResult = { readonly verdict: 'yes' } | { readonly verdict: 'empty' } | Anomaly;
