@@ -128,7 +128,8 @@ export const tour: Tour<Database | Client, Message> = {
           : { ...each, steps: each.steps.filter(({ type }) => type === 'append') },
       );
       const result = isolated(history, 'serializable');
-      return result.verdict === 'no' ? result.sentence : undefined;
+      // The board shows a sentence as one paragraph, so its list becomes running text.
+      return result.verdict === 'no' ? result.sentence.replaceAll('\n· ', ' ') : undefined;
     },
   },
 };
