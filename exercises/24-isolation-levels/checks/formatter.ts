@@ -27,10 +27,10 @@ export const transactions: Formatter<Message> = {
   stands: ({ process, fields, sent, got, before }) => {
     if (process === 'db') {
       const versions: Record<string, readonly Version[]> = fields['versions'] ?? {};
-      const has = Object.entries(versions).map(([key, all]) => {
-        const { items, commit } = all.at(-1)!;
-        return { place: key, value: items.slice(-MAX_ITEMS).join(' '), small: commit };
-      });
+      const has = [...new Set(['x', 'y', ...Object.keys(versions)])].map((key) => ({
+        place: key,
+        value: versions[key]?.at(-1)?.items.slice(-MAX_ITEMS).join(' ') ?? '[]',
+      }));
       return { is: `last commit: ${fields['commits'] ?? 0}`, has };
     }
     if (got?.type === 'list') return { ...before, is: `read ${got.key} as ${listText(got.items)}` };
@@ -39,5 +39,5 @@ export const transactions: Formatter<Message> = {
     if (sent && 'level' in sent) return { is: 'waits for db', also: sent.level };
     return before.is === '' ? { is: 'idle' } : undefined;
   },
-  legend: "The database shows each key's newest list, with the number of its commit.",
+  legend: "The database shows each key's newest list.",
 };
