@@ -65,8 +65,8 @@ export type FaultName = Exclude<keyof typeof KINDS, ConnectionFaultName>;
 
 /**
  * Fails if it throws, as `expect` does, or returns false, a sentence, or a no from `linearizable` or `isolated`.
- * `history` has the calls
- * that were made so far. `messagesIn(history)` and `notesIn(history)` have what the processes have sent and noted.
+ * `history` has the calls that were made so far. `messagesIn(history)` and `notesIn(history)` have what the processes
+ * have sent and noted.
  */
 type Predicate<M, More extends unknown[] = []> = (
   processes: { readonly [Id in keyof M]: Made<M[Id]> },

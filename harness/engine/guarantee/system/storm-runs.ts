@@ -33,6 +33,7 @@ import {
   workloads,
 } from './random-runs.ts';
 import type { GeneratedLists } from '../searching/random-search.ts';
+import { replicasIn } from './replicas.ts';
 import { MANY_STEPS, StormPacer } from './storm-pacer.ts';
 import { type AnySystem, faultKindsOf, type ReplicaGroups, type TimedCall } from '../system.ts';
 import { play, type RunSoFar } from './system-run.ts';
@@ -77,9 +78,13 @@ export class StormRuns extends fc.Arbitrary<GeneratedLists> {
     this.#stepFrequency = new StepFrequency();
   }
 
-  /** Switches to quorum storms. In each, the broadcasts to one of these groups reach only a bare majority of it. */
-  strikeQuorums(groups: ReplicaGroups): void {
-    this.#replicaGroups = groups;
+  /**
+   * Switches to quorum storms. In each, the broadcasts to one of these groups reach only a bare majority of it. Without
+   * `groups`, it starts the processes once to see which of them are replicas.
+   */
+  strikeQuorums(groups?: ReplicaGroups): void {
+    this.#replicaGroups =
+      groups ?? replicasIn(stormWorld(this.#system, this.#durationMs).boot(), this.#system);
   }
 
   override generate(random: fc.Random): fc.Value<GeneratedLists> {

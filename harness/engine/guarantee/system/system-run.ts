@@ -18,6 +18,8 @@ export interface RunSoFar {
   readonly history: readonly Operation[];
   /** Whether a timer is running, so that more could happen. */
   readonly isCutOff: () => boolean;
+  /** Counts the calls that failed as `mayReject` allows, and those that still wait. A crash has ended any others without a result. */
+  readonly countCalls: () => { readonly rejected: number; readonly open: number };
   /** The reason, if the invariant couldn't be judged after the latest event. */
   unjudged?: NothingToJudge | undefined;
 }
@@ -54,7 +56,12 @@ export function* play(
   // A replay schedules all calls at the start, so each comes first in its ms. Rank -1 does that for a call added later.
   pacer.connect?.((call) => caller.schedule(call, -1));
   const isCutOff = () => world.ids.some((id) => world.machine(id).timers.running().length > 0);
-  const run: RunSoFar = { world, history, isCutOff };
+  const countCalls = () => ({
+    rejected: history.filter(({ rejectedAt }) => rejectedAt !== undefined).length,
+    open: history.filter((it) => (it.respondedAt ?? it.rejectedAt ?? it.crashedAt) === undefined)
+      .length,
+  });
+  const run: RunSoFar = { world, history, isCutOff, countCalls };
   const processes = cachedProcesses(world);
   let checkedEntries = 0;
   const invariantFails = () => {
