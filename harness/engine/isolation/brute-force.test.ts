@@ -128,6 +128,7 @@ test.each(ISOLATION_LEVELS.flatMap((level) => [[level, true] as const, [level, f
   (level, hasFinalRead) => {
     const draw = drawFrom(hasFinalRead ? 1 : 2 ** 24);
     const counts = { yes: 0, no: 0, empty: 0 };
+    const wrong: object[] = [];
     for (let nth = 0; nth < 4_000; nth++) {
       const history = drawHistory(draw, hasFinalRead);
       const result = isolated(history, level);
@@ -135,11 +136,12 @@ test.each(ISOLATION_LEVELS.flatMap((level) => [[level, true] as const, [level, f
       const isValid = hasOrder(history, level);
       // The order of appends that no read shows is unknown, and snapshot isolation depends on it.
       const mayMiss = level === 'snapshot isolation' && !hasFinalRead && result.verdict === 'yes';
-      if (!mayMiss && isValid === (result.verdict === 'no'))
-        expect.fail(JSON.stringify({ isValid, result, history }));
+      const disagrees = !mayMiss && isValid === (result.verdict === 'no');
       // Each step of a cycle has to be told with real names and items.
-      if (result.verdict === 'no') expect(result.sentence).not.toContain('undefined');
+      const isGarbled = result.verdict === 'no' && result.sentence.includes('undefined');
+      if (disagrees || isGarbled) wrong.push({ isValid, result, history });
     }
+    expect(wrong.slice(0, 1)).toEqual([]);
     expect(Math.min(counts.yes, counts.no)).toBeGreaterThan(level === 'read committed' ? 50 : 400);
   },
 );
