@@ -3,7 +3,7 @@
 import { describeFault, type FaultPlan } from '../engine/faults/plan.ts';
 import { OPENING_TACTICS, type Tactic } from '../engine/fuzzing/tactics.ts';
 import type { Trial } from '../engine/fuzzing/trial.ts';
-import type { RunSoFar } from '../engine/guarantee/system/system-run.ts';
+import { isWaiting, type RunSoFar } from '../engine/guarantee/system/system-run.ts';
 import type { Operation } from '../engine/linearizability/history.ts';
 import { countOf } from '../engine/simulator/show.ts';
 import type { Player } from './player.ts';
@@ -77,10 +77,6 @@ export function describeWaitingCalls(
       const line = origins.findWaitingLine(invokedAt);
       return `In the end, ${client}.${op} still waits${line ? ` at ${line}` : ''}.`;
     });
-}
-
-function isWaiting({ respondedAt, rejectedAt, crashedAt }: Operation): boolean {
-  return (respondedAt ?? rejectedAt ?? crashedAt) === undefined;
 }
 
 function faultsOf({ values }: PlayedRun): FaultPlan {

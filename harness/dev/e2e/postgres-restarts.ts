@@ -89,15 +89,7 @@ export function testRestarts(getFixture: () => PostgresFixture): void {
       const faults = [
         { kind: 'crash', process: 'db', atMs: 1_000, downMs: 3_000, isOrderly: true },
       ];
-      const calls = [{ id: 'a', method: 'work', atMs: 0 }];
-      const replay = {
-        seed: 1,
-        isStorm: true,
-        durationMs: 6_000,
-        startsUpSlowly: true,
-        calls,
-        faults,
-      };
+      const replay = oneCallWith(faults);
       await getFixture().library.fuzz(system, { replay });
       expect([simulated, real.map((it) => it.slice(0, 11))]).toEqual([
         real,
@@ -151,15 +143,7 @@ export function testRestarts(getFixture: () => PostgresFixture): void {
 
     test('also lets a database turn logins away while it recovers from a crash', async () => {
       const faults = [{ kind: 'crash', process: 'db', atMs: 0, downMs: 600 }];
-      const calls = [{ id: 'a', method: 'work', atMs: 0 }];
-      const replay = {
-        seed: 1,
-        isStorm: true,
-        durationMs: 6_000,
-        startsUpSlowly: true,
-        calls,
-        faults,
-      };
+      const replay = oneCallWith(faults);
       const result = fuzzRetries(/ECONN/, ['database-restart', 'crash'], { replay });
       expect(await failureText(result)).toMatch(
         /gave up after 57P03.*connection refused.*57P03.*starting up/,
@@ -171,4 +155,10 @@ export function testRestarts(getFixture: () => PostgresFixture): void {
 function signal(pid: number, name: string): void {
   // oxlint-disable-next-line no-restricted-properties -- These signals are how PostgreSQL is told to shut down.
   process.kill(pid, name);
+}
+
+/** A kept run in which `a` does its work once, while these faults strike. */
+function oneCallWith(faults: readonly object[]) {
+  const calls = [{ id: 'a', method: 'work', atMs: 0 }];
+  return { seed: 1, isStorm: true, durationMs: 6_000, startsUpSlowly: true, calls, faults };
 }

@@ -24,6 +24,11 @@ export interface RunSoFar {
   unjudged?: NothingToJudge | undefined;
 }
 
+/** Whether a call has neither returned nor failed, and no crash has ended it. */
+export function isWaiting({ respondedAt, rejectedAt, crashedAt }: Operation): boolean {
+  return (respondedAt ?? rejectedAt ?? crashedAt) === undefined;
+}
+
 /** Advances a simulation, and decides when its run is over. */
 export interface Pacer {
   readonly world: Simulation;
@@ -58,8 +63,7 @@ export function* play(
   const isCutOff = () => world.ids.some((id) => world.machine(id).timers.running().length > 0);
   const countCalls = () => ({
     rejected: history.filter(({ rejectedAt }) => rejectedAt !== undefined).length,
-    open: history.filter((it) => (it.respondedAt ?? it.rejectedAt ?? it.crashedAt) === undefined)
-      .length,
+    open: history.filter(isWaiting).length,
   });
   const run: RunSoFar = { world, history, isCutOff, countCalls };
   const processes = cachedProcesses(world);
