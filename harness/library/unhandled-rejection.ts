@@ -6,8 +6,8 @@ import { shorten } from '../engine/text/wrap.ts';
 /**
  * The error for a rejection that nothing in the process `id` has handled. `origin` is the stack at which the promise
  * was made. The error's own stack often has no line of people's code, because it comes from a socket.
- * Two of its lines are named,
- * because an async function makes its promise itself, and it's the caller that has failed to await it.
+ * The sentence names two lines of `origin`, because an async function makes its promise itself, and it's the caller
+ * that has failed to await it.
  */
 export function unhandledRejection(id: string, error: unknown, origin?: string): RuleBroken {
   const reason = error instanceof Error ? `${error.name}: ${error.message}` : show(error);
