@@ -59,6 +59,15 @@ export function countPackages(/** @type {string} */ root) {
   return Object.keys(lockIn(join(root, INSTALLED)) ?? {}).length;
 }
 
+/**
+ * A text that changes whenever a package is installed, upgraded or removed: npm's record of what it has installed. If
+ * another tool has installed the packages, the lockfile is the best that we have.
+ */
+export function readPackageRecord(/** @type {string} */ root) {
+  const file = [INSTALLED, 'package-lock.json'].map((name) => join(root, name)).find(existsSync);
+  return file === undefined ? '' : readFileSync(file, 'utf8');
+}
+
 /** The paths of the packages that every platform needs. */
 function requiredIn(/** @type {Lock} */ lock) {
   return Object.keys(lock).filter((path) => path !== '' && !lock[path]?.optional);

@@ -19,6 +19,7 @@ import { fileURLToPath, pathToFileURL } from 'node:url';
 import { environment, oncePerCommand } from '../../base/invocation.js';
 import { ROOT, STATE_DIR } from '../system/paths.js';
 import { remove } from '../../base/platform/files.js';
+import { readPackageRecord } from '../../base/packages.js';
 
 const FOLDERS = ['harness', join('exercises', 'shared')];
 const CACHE = join(STATE_DIR, 'compiled');
@@ -51,11 +52,12 @@ function sourcesIn(/** @type {string} */ root) {
 }
 
 /**
- * The cache folder for the sources as they are. Its name is a digest of their names, sizes and modification times, and
- * of `root`, which the compiled files mention. `root` ends in a separator.
+ * The cache folder for the sources as they are. Its name is a digest of their names, sizes and modification times, of
+ * the installed packages, which the bundles contain, and of `root`, which the compiled files mention. `root` ends in a
+ * separator.
  */
 export function compiledFolder(/** @type {string} */ root) {
-  const hash = createHash('sha256').update(root);
+  const hash = createHash('sha256').update(root).update(readPackageRecord(root));
   for (const name of sourcesIn(root)) {
     const { size, mtimeMs } = statSync(root + name);
     hash.update(`\n${name} ${size} ${mtimeMs}`);

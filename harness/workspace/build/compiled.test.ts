@@ -1,0 +1,20 @@
+import { join, sep } from 'node:path';
+import { expect, test } from 'vitest';
+import { save } from '../system/save.ts';
+import { makeTemporaryFolder } from '../system/temporary-folder.ts';
+import { compiledFolder } from './compiled.js';
+
+test.for(['node_modules/.package-lock.json', 'package-lock.json'])(
+  'the harness is compiled again when %s names another version of a package',
+  (record) => {
+    const root = makeTemporaryFolder() + sep;
+    for (const folder of ['harness', 'exercises/shared']) save(join(root, folder, 'index.ts'), '');
+    const withoutRecord = compiledFolder(root);
+    const [installed, reinstalled, upgraded] = ['4.10.2', '4.10.2', '4.11.1'].map((version) => {
+      save(join(root, record), JSON.stringify({ packages: { 'fast-check': { version } } }));
+      return compiledFolder(root);
+    });
+    expect(reinstalled).toBe(installed);
+    expect(new Set([withoutRecord, installed, upgraded]).size).toBe(3);
+  },
+);
