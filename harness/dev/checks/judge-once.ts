@@ -11,6 +11,7 @@ import { evaluate } from '../../workspace/exercises/load-attempt.ts';
 import { engineHash, testsHash } from '../../workspace/runner/judged-once.ts';
 import { hashOf, readVerdict, storeVerdict } from '../../workspace/runner/verdict-store.ts';
 import { ROOT } from '../../workspace/system/paths.js';
+import { compileTests } from '../../workspace/exercises/compiled-tests.ts';
 
 /** For each guarantee that `loaderOf` has made: a hash of the engine, the tests and the attempt that it came from. */
 const origins = new WeakMap<Guarantee, string>();
@@ -62,7 +63,8 @@ export async function examineOnce<Result>(
   examine: () => Result | Promise<Result>,
 ): Promise<Result> {
   const folders = [join(ROOT, 'harness'), dirname(exercise.stub), dirname(exercise.solution)];
-  return storedOrMade([await engineHash(), folders.map(folderHash), ingredients], examine);
+  const tests = testsHash(await compileTests(exercise));
+  return storedOrMade([await engineHash(), tests, folders.map(folderHash), ingredients], examine);
 }
 
 /** The plain data that `make` returns, from the store if it's there. `ingredients` is everything that it depends on. */

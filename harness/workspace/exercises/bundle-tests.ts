@@ -1,6 +1,7 @@
 // Bundles an exercise's test file with rolldown, so that a worker or a browser can run its guarantees without vitest.
 // The attempt and the harness stay outside the bundle (test-imports.ts), so one bundle can judge any attempt.
 // compiled-tests.ts caches the result.
+import { readFileSync } from 'node:fs';
 import { basename, dirname, isAbsolute, join, relative, resolve, sep } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { rolldown } from 'rolldown';
@@ -13,8 +14,9 @@ import { isOurs } from './curriculum.ts';
 import { idleAssertions } from './idle-assertions.ts';
 import { openingOf } from './opening.ts';
 import { privatePartOf } from './private-tests.ts';
-import { testImports } from './test-imports.ts';
+import { testImports, indexedSharedFiles } from './test-imports.ts';
 import { withoutOwnTests } from './without-own-tests.ts';
+import { readsOutsideInputs } from './outside-inputs.ts';
 
 export interface Bundle extends CompiledTests {
   /** Whether the file uses vitest's runner, so that vitest has to run it, too. */
@@ -34,6 +36,10 @@ export async function bundleTests(
   replaced?: ReadonlyMap<string, string>,
 ): Promise<Bundle> {
   const { id, file, test } = exercise;
+  // An instructor may have added checks to the shared files, which stay outside the bundle.
+  let hasOutsideInputs = [...indexedSharedFiles()].some((path) =>
+    readsOutsideInputs(readFileSync(path, 'utf8')),
+  );
   const build = await rolldown({
     input,
     platform: 'neutral',
@@ -72,6 +78,13 @@ export async function bundleTests(
             path.endsWith('.test.ts') ? { code: openingOf(code) ?? code, map: null } : undefined,
         },
       withoutOwnTests(),
+      {
+        name: 'kata:outside-inputs',
+        transform(code, path) {
+          hasOutsideInputs ||=
+            !OUR_ASSERTIONS.test(relative(ROOT, path)) && readsOutsideInputs(code);
+        },
+      },
       idleAssertions(),
       testImports(exercise),
     ],
@@ -97,6 +110,7 @@ export async function bundleTests(
     path: join(ROOT, 'harness', `${id}.${basename(input, '.ts')}.js`),
     names: [...new Set([...names].map(([, name = '']) => name))],
     lines: { sources, mappings: map?.mappings ?? '' },
+    hasOutsideInputs,
     needsVitest: code.includes('.leftToVitest'),
   };
 }
@@ -105,6 +119,8 @@ function isLibrary(path: string): boolean {
   return /^harness[\\/]|node_modules/.test(relative(ROOT, path));
 }
 
+/** The harness, and the packages behind `expect`. They only read the environment to choose colours and the like. */
+const OUR_ASSERTIONS = /^harness[\\/]|node_modules[\\/](@vitest|chai|tinyrainbow)[\\/]/;
 /** Many people are used to these without an import. */
 const VITEST_GLOBALS = Object.fromEntries(
   'it test describe suite expect expectTypeOf assert assertType chai vi beforeEach afterEach aroundEach beforeAll afterAll aroundAll'

@@ -31,10 +31,10 @@ export async function cachedWithTests<Value>(
   what: string,
   make: () => Promise<Value>,
 ): Promise<Value> {
-  const kept = await cached(`${nameFor(exercise, exercise.test)}.${what}`, async () => ({
-    stamps: (await bundled(exercise)).stamps,
-    value: await make(),
-  }));
+  const kept = await cached(`${nameFor(exercise, exercise.test)}.${what}`, async () => {
+    const { stamps, value: tests } = await bundled(exercise);
+    return { stamps, value: await make(), isVolatile: tests.hasOutsideInputs };
+  });
   return kept.value;
 }
 
@@ -42,6 +42,8 @@ interface Kept<Value> {
   /** For each file that the value was made from, its `stampOf` at that time. */
   readonly stamps: Readonly<Record<string, string>>;
   readonly value: Value;
+  /** Whether the value depends on more than those files, so that it has to be made each time. */
+  readonly isVolatile?: boolean | undefined;
 }
 
 /** Compiled tests, with the files that they're compiled from. */
@@ -67,6 +69,7 @@ async function cached<Value>(name: string, make: () => Promise<Kept<Value>>): Pr
     // It was never made, or another command is writing it.
   }
   const made = await make();
+  if (made.isVolatile) return made;
   try {
     mkdirSync(dirname(file), { recursive: true });
     writeFileSync(file, JSON.stringify(made));

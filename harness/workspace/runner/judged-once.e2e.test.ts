@@ -68,6 +68,21 @@ describe('a verdict is judged again, but only once, after a change to', () => {
     addCode(join(checkout.root, 'harness/cli/screen/board.ts'));
     expect(await judges(() => checkout.told(...args))).toBe(false);
   });
+
+  test('and each time if a check reads the environment, which may also change its points', () => {
+    writeFileSync(
+      file('lamport-clock.test.ts'),
+      `import { expect } from 'vitest';
+      import { example } from '#harness';
+      const { SIZE, POINTS } = process.env;
+      example('sized', 'The size is 5.', { points: Number(POINTS) }, () => expect(SIZE).toBe('5'));`,
+    );
+    const testWith = (SIZE: string, POINTS: string) =>
+      checkout.spawned(['test', '01'], { SIZE, POINTS }).said;
+    expect(testWith('5', '10')).toContain('sized 10/10');
+    expect(testWith('9', '10')).toContain('sized 0/10');
+    expect(testWith('5', '20')).toContain('sized 20/20');
+  });
 });
 
 describe('with an empty store', () => {

@@ -1,5 +1,5 @@
 // Says what an attempt's verdicts depend on, and takes them from the store (verdict-store.ts) if none of that has changed.
-import { createHash } from 'node:crypto';
+import { createHash, randomUUID } from 'node:crypto';
 import { readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
@@ -49,8 +49,12 @@ export async function judgedOnce(
   return judgement;
 }
 
-/** A hash of compiled tests, with everything that they import from outside the engine. */
-export function testsHash({ code, path, names, lines }: CompiledTests): string {
+/**
+ * A hash of compiled tests, with everything that they import from outside the engine. Tests that read the environment
+ * or the clock get a new one each time, so that no stored verdict fits them.
+ */
+export function testsHash({ code, path, names, lines, hasOutsideInputs }: CompiledTests): string {
+  if (hasOutsideInputs) return randomUUID();
   return hashOf([withoutLocation(code), basename(path), names, lines]);
 }
 
