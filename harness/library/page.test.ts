@@ -52,5 +52,8 @@ test('their types are right', () => {
   };
   writeFileSync(join(folder, 'tsconfig.json'), JSON.stringify(config));
   const tsc = [join(ROOT, 'node_modules/typescript/bin/tsc'), '-p', folder];
-  expect(spawnSync(process.execPath, tsc, { encoding: 'utf8' }).stdout).toBe('');
+  expect(spawnSync(process.execPath, tsc, { encoding: 'utf8' })).toMatchObject({
+    stdout: '',
+    status: 0,
+  });
 });

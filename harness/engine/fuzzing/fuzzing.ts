@@ -4,13 +4,7 @@
 import { takeEmptyResults } from '../guarantee/system/empty-results.ts';
 import { type Check, type GivenCheck, inSequence } from '../guarantee/given.ts';
 import { randomRuns } from '../guarantee/system/random-runs.ts';
-import {
-  type AnySystem,
-  checkKnown,
-  type Makers,
-  refuse,
-  type System,
-} from '../guarantee/system.ts';
+import { type AnySystem, type Makers, refuse, type System } from '../guarantee/system.ts';
 import { CONNECTION_FAULTS, explainNeedsFuzz } from '../simulator/connection-faults.ts';
 import { withSettings } from '../simulator/run-settings.ts';
 import type { Simulation } from '../simulator/simulation.ts';
@@ -20,6 +14,7 @@ import { SearchPlan } from './plan.ts';
 import { checkOfStoredRun } from './stored-check.ts';
 import { COUNTED, type RunLimits, runLimitsFor, type FuzzingOptions } from './tactics.ts';
 import { withTargets } from './targets.ts';
+import { checkOptionNames } from '../simulator/known-names.ts';
 
 /**
  * A property-based test of a system, for `safety` and `liveness`. It takes the same system as the library's `fuzz`, and
@@ -33,12 +28,7 @@ export function fuzzing<P extends Makers, C extends Makers = {}>(
 ): Check {
   const system = typedSystem as unknown as AnySystem;
   const plainRuns = randomRuns(system, options);
-  checkKnown('option', Object.keys(options), [
-    'budget',
-    'durationMs',
-    'maxFaultMs',
-    ...Object.keys(COUNTED),
-  ]);
+  checkOptionNames(options, ['budget', 'durationMs', 'maxFaultMs', ...Object.keys(COUNTED)]);
   checkCounts({ budget: options.budget }, { budget: 1 });
   for (const name of CONNECTION_FAULTS)
     if (system.faults?.includes(name)) refuse(explainNeedsFuzz(name));

@@ -23,6 +23,7 @@ import {
 } from './invariant-result.ts';
 import { NothingToJudge } from './nothing-to-judge.ts';
 import { Broken, type Evidence } from './verdict.ts';
+import { checkKnown } from '../simulator/known-names.ts';
 
 /** Some processes, what happens to them, and what must be true of them. */
 export interface System<P extends Makers = Makers, C extends Makers = {}> {
@@ -146,13 +147,6 @@ function checkReplicas(system: AnySystem): void {
   const repeated = ids.find((id, nth) => ids.indexOf(id) < nth);
   if (repeated !== undefined)
     refuse(`replicas names ${repeated} twice, but a process can only be in one group.`);
-}
-
-/** @throws RuleBroken for the first name that isn't known */
-export function checkKnown(noun: string, names: readonly string[], known: readonly string[]): void {
-  for (const name of names)
-    if (!known.includes(name))
-      refuse(`There's no ${noun} ${show(name)}, only ${known.join(', ')}.`);
 }
 
 export function refuse(sentence: string): never {

@@ -22,7 +22,7 @@ const after = (lists: Lists, steps: readonly TransactionStep[]): Lists =>
     lists,
   );
 
-/** Whether a transaction can commit next, when the commits so far have led through these `states`. */
+/** Whether a transaction can commit next, if it may read any of these `states`, of which the last is the newest. */
 function canCommit(next: Transaction, states: readonly Lists[], level: IsolationLevel): boolean {
   const { steps, outcome } = next;
   const isRightAt = (state: Lists) => (step: TransactionStep, nth: number) =>
@@ -38,28 +38,32 @@ function canCommit(next: Transaction, states: readonly Lists[], level: Isolation
   return states.some((state) => steps.every(isRightAt(state)) && hasNoRival(state));
 }
 
+/** Whether the transactions that are `left` can follow those that are `done`, which have led through these `states`. */
 function hasOrder(
   left: readonly Transaction[],
-  level: IsolationLevel,
+  demands: { level: IsolationLevel; realTime: boolean },
+  done: readonly Transaction[] = [],
   states: readonly Lists[] = [{}],
 ): boolean {
-  const mustCommit = left.filter(({ outcome }) => outcome === 'committed');
-  const isTooEarly = ({ beganAt }: Transaction) =>
-    level === 'strict serializable' && mustCommit.some(({ endedAt }) => endedAt! < beganAt!);
-  return (
-    mustCommit.length === 0 ||
-    left.some(
-      (next) =>
-        next.outcome !== 'aborted' &&
-        !isTooEarly(next) &&
-        canCommit(next, states, level) &&
-        hasOrder(
-          left.filter((it) => it !== next),
-          level,
-          [...states, after(states.at(-1)!, next.steps)],
-        ),
-    )
-  );
+  const { level, realTime } = demands;
+  if (left.every(({ outcome }) => outcome !== 'committed')) return true;
+  return left.some((next) => {
+    const mustBeSeen = ({ outcome, endedAt }: Transaction) =>
+      (realTime || level === 'strict serializable') &&
+      outcome === 'committed' &&
+      endedAt! < next.beganAt!;
+    return (
+      next.outcome !== 'aborted' &&
+      !left.some(mustBeSeen) &&
+      canCommit(next, states.slice(done.findLastIndex(mustBeSeen) + 1), level) &&
+      hasOrder(
+        left.filter((it) => it !== next),
+        demands,
+        [...done, next],
+        [...states, after(states.at(-1)!, next.steps)],
+      )
+    );
+  });
 }
 
 /**
@@ -123,17 +127,23 @@ function drawHistory(draw: Draw, hasFinalRead: boolean): Transaction[] {
     : history;
 }
 
-test.each(ISOLATION_LEVELS.flatMap((level) => [[level, true] as const, [level, false] as const]))(
-  'agrees with the definition of %s (with a final read: %s)',
-  (level, hasFinalRead) => {
+const cases = ISOLATION_LEVELS.flatMap((level) =>
+  (level === 'strict serializable' ? [false] : [false, true]).flatMap((realTime) =>
+    [true, false].map((hasFinalRead) => ({ level, realTime, hasFinalRead })),
+  ),
+);
+
+test.for(cases)(
+  'agrees with the definition of $level (realTime: $realTime, a final read: $hasFinalRead)',
+  ({ level, realTime, hasFinalRead }) => {
     const draw = drawFrom(hasFinalRead ? 1 : 2 ** 24);
     const counts = { yes: 0, no: 0, empty: 0 };
     const wrong: object[] = [];
     for (let nth = 0; nth < 4_000; nth++) {
       const history = drawHistory(draw, hasFinalRead);
-      const result = isolated(history, level);
+      const result = isolated(history, level, { realTime });
       counts[result.verdict]++;
-      const isValid = hasOrder(history, level);
+      const isValid = hasOrder(history, { level, realTime });
       // The order of appends that no read shows is unknown, and snapshot isolation depends on it.
       const mayMiss = level === 'snapshot isolation' && !hasFinalRead && result.verdict === 'yes';
       const disagrees = !mayMiss && isValid === (result.verdict === 'no');

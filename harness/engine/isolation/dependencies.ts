@@ -1,7 +1,7 @@
 // Collects the reasons why one transaction has to come before another, and finds those that contradict each other. The
 // type `Dependency` (transaction.ts) explains their four kinds. Each level forbids some cycles of dependencies:
 //
-//   read committed       those without an rw dependency
+//   read committed       those without an rw dependency, except right after a real-time one
 //   snapshot isolation   those without two rw dependencies in a row (Cerone and Gotsman 2016)
 //   serializable         all
 import { type KeyHistory, type ListHistories, type ListRead, UNSEEN } from './lists.ts';
@@ -71,16 +71,16 @@ export function findDependencyCycle(
   level: IsolationLevel,
   hasRealTime: boolean,
 ): FoundDependency[] | undefined {
-  const graph = new DependencyGraph(history, lists, level);
-  if (hasRealTime) graph.addRealTime();
-  return graph.findCycle();
+  return new DependencyGraph(history, lists, level, hasRealTime).findCycle();
 }
 
 /**
  * Each transaction is a vertex, and each dependency an edge. Two devices keep the search simple and the graph small:
  *
  * - For snapshot isolation, each transaction has a second vertex, its exit. An rw edge leaves from the first vertex and
- *   leads to an exit, while any other edge leaves from the exit. So no path has two rw edges in a row.
+ *   leads to an exit, while any other edge leaves from the exit. So no path has two rw edges in a row. Read committed
+ *   with real time has exits, too. There, only real time leads to a first vertex, because a read may miss any item
+ *   except those that are known to have been committed before its transaction began.
  * - If each of many transactions comes before each of many others, the edges meet in a junction, which is a vertex that
  *   stands for no transaction. Only an edge that leaves a transaction counts for the length of a cycle.
  */
@@ -90,14 +90,22 @@ class DependencyGraph {
   readonly #graph: LabelledGraph;
   /** What to add to a transaction's place to get its exit. It's 0 if the level needs no exits. */
   readonly #exits: number;
+  readonly #isReadCommitted: boolean;
   /** Whether each transaction has taken effect. One with an unknown outcome has if a read shows it. */
   readonly #counts: readonly boolean[];
 
-  constructor(history: Transactions, lists: ListHistories, level: IsolationLevel) {
+  constructor(
+    history: Transactions,
+    lists: ListHistories,
+    level: IsolationLevel,
+    hasRealTime: boolean,
+  ) {
     const { keys, reads } = lists;
     this.#history = history;
     this.#lists = lists;
-    this.#exits = level === 'snapshot isolation' ? history.length : 0;
+    this.#isReadCommitted = level === 'read committed';
+    const hasExits = level === 'snapshot isolation' || (this.#isReadCommitted && hasRealTime);
+    this.#exits = hasExits ? history.length : 0;
     const appends = keys.reduce((sum, list) => sum + list.appends.size, 0);
     // Real time takes three edges for each transaction.
     const edges = 2 * (reads.length + appends) + 3 * history.length + this.#exits;
@@ -112,15 +120,16 @@ class DependencyGraph {
     for (let nth = 0; nth < reads.length; nth++) {
       const { by, list, length } = reads[nth]!;
       if (length > 0) this.#addEdge('wr', list.order[length - 1]!.by, by, nth);
-      if (level === 'read committed') continue;
+      if (this.#isReadCommitted && !hasRealTime) continue;
       if (length < list.order.length) this.#addEdge('rw', by, list.order[length]!.by, nth);
       else latestReads[list.index]!.push(nth);
     }
     for (const list of keys) this.#addWrites(list, latestReads[list.index]!);
+    if (hasRealTime) this.#addRealTime();
   }
 
   /** Adds an edge to each transaction from all that had committed before it began, through a chain of junctions. */
-  addRealTime(): void {
+  #addRealTime(): void {
     const history = this.#history;
     const graph = this.#graph;
     const times = new Float64Array(history.length);
@@ -172,10 +181,10 @@ class DependencyGraph {
     if (order.length > 0)
       for (const by of writers) this.#addEdge('ww', order.at(-1)!.by, by, index);
 
-    // A reader that appends has to be the very next writer, or it would have overlooked an append.
-    const updater = latestReads
-      .map((nth) => reads[nth]!)
-      .find(({ ownAppends }) => ownAppends.length > 0)?.by;
+    // Above read committed, a reader that appends has to be the very next writer, or it has overlooked an append.
+    const updater = this.#isReadCommitted
+      ? undefined
+      : latestReads.map((nth) => reads[nth]!).find(({ ownAppends }) => ownAppends.length > 0)?.by;
     if (updater !== undefined) for (const by of writers) this.#addEdge('ww', updater, by, index);
     const junction = this.#graph.addVertices(1);
     for (const nth of latestReads)
@@ -186,8 +195,9 @@ class DependencyGraph {
 
   #addEdge(kind: 'ww' | 'wr' | 'rw', from: number, to: number, cause: number): void {
     if (from === to) return;
-    if (kind === 'rw') this.#graph.addEdge(from, to + this.#exits, labelOf(kind, cause));
-    else this.#graph.addEdge(from + this.#exits, to, labelOf(kind, cause));
+    const start = kind === 'rw' ? from : from + this.#exits;
+    const end = kind === 'rw' || this.#isReadCommitted ? to + this.#exits : to;
+    this.#graph.addEdge(start, end, labelOf(kind, cause));
   }
 }
 

@@ -102,6 +102,14 @@ test('real time can be added to a weaker level, and also counts behind a slow wr
   });
 });
 
+test("in real time, an item that has been read stays visible, even if its writer's outcome is unknown", () => {
+  const history = inTurn('x+A unknown', 'x=A', 'x=');
+  expect(isolated(history, 'read committed', { realTime: true })).toMatchObject({
+    name: 'real-time violation',
+    transactions: expect.arrayContaining(['T1', 'T2', 'T3']),
+  });
+});
+
 test('a transaction with an unknown outcome may have committed, at any time, or not', () => {
   const verdictOf = (...texts: string[]) =>
     isolated(inTurn(...texts), 'strict serializable').verdict;

@@ -19,6 +19,7 @@ import {
 } from './transaction.ts';
 import { explainCycle } from './wording.ts';
 import { findWrongRead } from './wrong-reads.ts';
+import { checkOptionNames } from '../simulator/known-names.ts';
 
 export interface IsolationOptions {
   /**
@@ -46,13 +47,14 @@ export interface IsolationOptions {
 export function isolated(
   history: readonly Transaction[],
   level: IsolationLevel,
-  { realTime = false }: IsolationOptions = {},
+  options: IsolationOptions = {},
 ): IsolationResult {
+  checkOptionNames(options, ['realTime']);
   if (!ISOLATION_LEVELS.includes(level))
     throw new BadHistory(
       `There's no isolation level ${show(level)}, only ${ISOLATION_LEVELS.map((it) => `'${it}'`).join(', ')}.`,
     );
-  const hasRealTime = realTime || level === 'strict serializable';
+  const hasRealTime = options.realTime || level === 'strict serializable';
   checkShape(history, hasRealTime);
   const lists = collectLists(history);
   if (lists.reads.length === 0) return { verdict: 'empty' };
@@ -60,9 +62,8 @@ export function isolated(
   if (wrongRead) return wrongRead;
   const lostUpdate = level === 'read committed' ? undefined : findLostUpdate(lists);
   if (lostUpdate) return explainCycle(history, lostUpdate);
-  let cycle = findDependencyCycle(history, lists, level, hasRealTime);
-  // A stale read is a cycle of only two transactions. It has an rw dependency, which read committed otherwise ignores.
-  if (hasRealTime && (cycle || level === 'read committed'))
-    cycle = findStaleRead(history, lists) ?? cycle;
-  return cycle ? explainCycle(history, cycle) : { verdict: 'yes' };
+  const cycle = findDependencyCycle(history, lists, level, hasRealTime);
+  if (cycle === undefined) return { verdict: 'yes' };
+  // A stale read is a cycle of only two transactions, and the easiest to understand.
+  return explainCycle(history, (hasRealTime && findStaleRead(history, lists)) || cycle);
 }

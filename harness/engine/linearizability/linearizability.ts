@@ -4,6 +4,7 @@ import { inOrder, type Operation } from './history.ts';
 import type { Model } from './models.ts';
 import { search } from './search.ts';
 import { firstWrong, shrink, upTo, without, wrongEnd } from './witness.ts';
+import { checkOptionNames } from '../simulator/known-names.ts';
 
 export interface LinearizabilityOptions {
   /**
@@ -44,8 +45,10 @@ export type Linearizability =
 export function linearizable(
   history: readonly Operation[],
   model: Model,
-  { patience = 10_000_000 }: LinearizabilityOptions = {},
+  options: LinearizabilityOptions = {},
 ): Linearizability {
+  checkOptionNames(options, ['patience']);
+  const { patience = 10_000_000 } = options;
   let verdict: 'yes' | 'not decided' = 'yes';
   for (const operations of partsOf(inOrder(history))) {
     const answer = judge(operations, model, patience);

@@ -1,7 +1,7 @@
 // The library's `postgres()`, and the entry to this folder. It creates a real scratch database, runs the user's schema
 // and seed, and takes the snapshot from which each run starts. In a run, a statement goes from a driver through link.ts
 // and the simulated network (sessions.ts) to database.ts, and from there to the real server (real/).
-import { checkKnown, refuse } from '../../engine/guarantee/system.ts';
+import { refuse } from '../../engine/guarantee/system.ts';
 import { IS_DATABASE, IS_REAL_SERVER } from '../../engine/simulator/connection-faults.ts';
 import type { Machine } from '../../engine/simulator/machine.ts';
 import { Process, type ProcessId } from '../../engine/simulator/process.ts';
@@ -19,6 +19,7 @@ import { DatabaseLink } from './link.ts';
 import { adviceOnPrivileges, withMigrationRole } from './migration-role.ts';
 import { withStandIns } from './real/stand-ins.ts';
 import { DatabaseSessions } from './sessions.ts';
+import { checkKnown } from '../../engine/simulator/known-names.ts';
 
 /** SQL, or a function that connects to the new database at this URL. */
 type Setup = string | ((url: string) => unknown);

@@ -1,6 +1,6 @@
 // The library's `redis()`, and the entry to this folder. In a run, a client's bytes cross the simulated TCP, and reach
 // a session (session.ts) of the run's instance (instance.ts). That passes them on to a real redis-server (store.ts).
-import { checkKnown, refuse } from '../../engine/guarantee/system.ts';
+import { refuse } from '../../engine/guarantee/system.ts';
 import { IS_REAL_SERVER } from '../../engine/simulator/connection-faults.ts';
 import type { Machine } from '../../engine/simulator/machine.ts';
 import { Process, type ProcessId } from '../../engine/simulator/process.ts';
@@ -13,6 +13,7 @@ import { PERSISTENCE } from './persistence.ts';
 import { type Command, fromBytes, nameOf, toBytes, type RespValue } from './resp.ts';
 import { RedisStore, type Snapshot } from './store.ts';
 import { contextOf } from './virtual-time.ts';
+import { checkKnown, checkOptionNames } from '../../engine/simulator/known-names.ts';
 
 type Words = readonly (string | number)[];
 
@@ -42,7 +43,7 @@ export async function redis(
 ): Promise<(new () => Redis) & { stop(): Promise<void> }> {
   if (options !== Object(options))
     refuse('redis() starts a server of its own, so it takes no address.');
-  checkKnown('option', Object.keys(options), ['seed', 'persistence']);
+  checkOptionNames(options, ['seed', 'persistence']);
   const { seed = [], persistence = 'rdb' } = options;
   checkKnown('persistence', [persistence], PERSISTENCE);
   if (!Array.isArray(seed) || !seed.every(Array.isArray))
