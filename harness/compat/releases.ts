@@ -34,4 +34,5 @@ export const RELEASES: readonly Release[] = [
   { commit: 'ad39f301', version: '0.8.0' },
   { commit: 'e92f11be', version: '0.9.0' },
   { commit: '13d6579e', version: '0.10.0' },
+  { commit: 'acbc6779', version: '0.11.0' },
 ];

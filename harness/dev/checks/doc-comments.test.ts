@@ -105,7 +105,13 @@ describe('the examples in docstrings', () => {
     writeFileSync(join(folder, 'tsconfig.json'), JSON.stringify(config));
     for (const example of examples) writeFileSync(fileOf(example), moduleOf(example));
     const tsc = join(root, 'node_modules/typescript/bin/tsc');
-    const { stdout, status } = spawnSync(process.execPath, [tsc, '-p', folder, '--pretty', 'false']);
+    const { stdout, status } = spawnSync(process.execPath, [
+      tsc,
+      '-p',
+      folder,
+      '--pretty',
+      'false',
+    ]);
     complaints = String(stdout);
     if (status !== 0 && complaints === '') throw new Error("The type checker didn't run.");
   });
