@@ -1,6 +1,7 @@
 name: verify
 
-# A push or a pull request gets the quick tests on each system and Node version, and all tests once, on four machines.
+# A push or a pull request gets the tests that need no other program on each system and Node version, and those of
+# CI's size once, on four machines.
 # Once a week, or if you start this workflow by hand, all tests run on each system and Node version.
 on:
   push:
@@ -48,9 +49,10 @@ jobs:
           cache: npm
       - run: npm ci
       - run: npm run verify
+      - run: npx vitest run --project content --project slow --project library
 
-  full:
-    name: full ${{ matrix.shard }}/4, ${{ matrix.os }}, Node ${{ matrix.node }}
+  all-tiers:
+    name: all tiers ${{ matrix.shard }}/4, ${{ matrix.os }}, Node ${{ matrix.node }}
     runs-on: ${{ matrix.os }}
     # Windows is slower at starting processes and at copying files.
     timeout-minutes: ${{ matrix.os == 'ubuntu-latest' && 60 || 120 }}
@@ -76,4 +78,7 @@ jobs:
           sudo sysctl -e kernel.apparmor_restrict_unprivileged_userns=0
       # PowerShell, the default on Windows, would swallow the two dashes, and only the quick tier would run.
       # --all also names each test that this system skips.
-      - run: npm run verify "--" --full --all --shard ${{ matrix.shard }}/4
+      - run: >-
+          npm run verify "--" --all --shard ${{ matrix.shard }}/4
+          ${{ (github.event_name == 'push' || github.event_name == 'pull_request') && '--ci' || '--full' }}
+          ${{ runner.os == 'Linux' && '--require-programs' || '' }}

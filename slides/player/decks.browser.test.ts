@@ -17,11 +17,17 @@ import { scenes } from '../scenes/scenes.ts';
 import { tell, type Retelling } from '../../harness/web/stage/storyboard.ts';
 import { ROOT } from '../../harness/workspace/system/paths.js';
 import { makeTemporaryFolder } from '../../harness/workspace/system/temporary-folder.ts';
+import { sampleOf } from '../../harness/dev/checks/sample.ts';
+import { sumFileSizes } from '../../harness/dev/e2e/folder-size.ts';
 
 const folder = makeTemporaryFolder('kata slides ');
 const built = join(folder, 'built');
 
 beforeAll(() => buildSlides(built));
+
+test('the built folder has less than 2.3 MB', () => {
+  expect(sumFileSizes(built)).toBeLessThan(2_300_000);
+});
 
 test('the built folder asks nobody for anything', () => {
   const page = readFileSync(join(built, 'index.html'), 'utf8');
@@ -73,7 +79,7 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
     })`);
   }
 
-  test.each(deckNames())(
+  test.each(sampleOf(deckNames(), (name) => /^(00-welcome|05|07)/.test(name)))(
     '%s fits and can be read from the last row of a bright room, in light and in dark',
     async (name) => {
       await open(name);

@@ -203,12 +203,6 @@ test("npm finds a package that's installed under an alias by its real name", asy
   expect(Object.keys(versions).map((version) => version.split('.')[0])).toEqual(['7', '6']);
 });
 
-test("the editor's language service is next to the kata's page", async () => {
-  const asked = await fetch(new URL('/playground-types.js', server.room));
-  expect(asked.headers.get('content-type')).toContain('text/javascript');
-  expect(await asked.text()).toContain('window.kataTypes');
-});
-
 test('npm gets the packages in its cache, and nobody ends the room by asking for another one', async () => {
   const { origin } = new URL(server.room);
   const asked = await fetch(`${origin}/npm/@types%2fnode`);

@@ -22,6 +22,8 @@ import { formatFiles, runTools } from '../../dev/verify/tools.ts';
 import { findChanges } from '../../dev/verify/changed-files.ts';
 import {
   ALL,
+  CI,
+  describeLeftOut,
   QUICK,
   QUICK_WITH_RECORDS,
   type Scope,
@@ -30,16 +32,20 @@ import {
 import { describeTimes } from '../../dev/verify/times.ts';
 import { ROOT } from '../../workspace/system/paths.js';
 import { needSolutions } from '../../workspace/exercises/solution.ts';
+import { isCore, isOurs } from '../../workspace/exercises/curriculum.ts';
+import { findMissingPrograms } from '../../dev/verify/needed-programs.ts';
 
 const SLOWEST_FILES = 15;
 
 export const command = new Command()
   .description("Runs the project's own checks: types, lint, format, and the quick tests.")
   .argument('[exercise]', 'only what concerns one exercise or outage, such as 04 or chatgpt')
-  .option('--full', 'also runs the slow tests: mutation, search, end-to-end and browser')
+  .option('--ci', 'runs every kind of test, but only a sample of old releases, decks and games')
+  .option('--full', 'runs all tests, as before a release')
+  .option('--require-programs', 'fails if a program that some tests need is missing')
   .option(
     '--changed [commit]',
-    'of all tests, only those that depend on changes since a commit (default: upstream, or HEAD)',
+    'also runs the slow tests of the folders that changed since a commit (default: upstream, or HEAD)',
   )
   .option('--shard <nth/all>', 'only a share of the test files, such as 2/4', readPart)
   .option(
@@ -58,10 +64,21 @@ export const command = new Command()
         // Without its two dashes, npm makes the commit look like an exercise.
         `npm run verify -- --changed${query && fitting(query).length === 0 ? ` ${query}` : ''}`,
       );
+    const rival = (['full', 'changed', 'fix'] as const).find((name) => options[name]);
+    if (options.ci && (query || rival))
+      throw new UserError(
+        `--ci always runs the same tests, so it goes without ${query ? 'an exercise' : `--${rival}`}.`,
+        query ? `npm run verify ${query}` : 'npm run verify -- --ci',
+      );
     const only = query === undefined ? undefined : folderOf(query);
     if (runs) return printRuns(only);
     const scope = { ...scopeOf(only, options), shard: options.shard };
     const slowest = slowestOf(options.slowest);
+    const absent = options.requirePrograms ? await findMissingPrograms() : [];
+    if (absent.length > 0)
+      return count(
+        tell([check('some tests lack what they need', absent, 'sudo bash .ci/install-programs')]),
+      );
     const begun = only !== undefined && fix ? begin(only) : [];
     if (begun.length === 0) return count(await verify(only, { all, fix, scope }, slowest));
     list('These files now have an example:', begun);
@@ -70,12 +87,13 @@ export const command = new Command()
 
 function scopeOf(
   only: Exercise | undefined,
-  { changed, full, fix }: { changed?: string | true; full?: true; fix?: true },
+  { changed, ci, full, fix }: { changed?: string | true; ci?: true; full?: true; fix?: true },
 ): Scope {
   if (changed !== undefined)
     return scopeOfChanges(findChanges(ROOT, changed === true ? undefined : changed));
   if (only) return { ...ALL, name: `the tests of ${only.id}` };
   if (full) return ALL;
+  if (ci) return CI;
   return fix ? QUICK_WITH_RECORDS : QUICK;
 }
 
@@ -102,7 +120,9 @@ async function verify(
   const complete = asked.filter((_, i) => lacks[i]?.state === 'passed');
   if (complete.length === 0) return lacks;
 
-  const { written, stuck, stale } = await checkGenerated(complete, options.fix && fixCommand(only));
+  const isQuick = options.scope.slowTiers.length === 0;
+  const checked = complete.filter((each) => !isQuick || isCore(each) || !isOurs(each));
+  const { written, stuck, stale } = await checkGenerated(checked, options.fix && fixCommand(only));
   if (written.length > 0) list('Written:', written);
   const checks = [
     check("some parts can't be written yet", stuck, `correct that, then ${fixCommand(only)}`),
@@ -130,13 +150,14 @@ async function verify(
   const [tools, tests] = await Promise.all([runTools(only).then(tell), runTests(only, options)]);
   tell(tests.checks);
   if (slowest > 0) printLine(describeTimes(tests.times, slowest).join('\n'));
-  if (tests.leftOut.length > 0) {
-    list(
-      'Left out:',
-      tests.leftOut.map((line) => wrap(line, 77).join('\n   ')),
+  // The tests of one exercise only need a browser, for its deck.
+  const absent = isQuick ? [] : await findMissingPrograms(only && ['Chromium']);
+  if (absent.length > 0) list('Tests that need one of these were skipped. To get it:', absent);
+  const leftOut = describeLeftOut(options.scope);
+  if (leftOut)
+    printLine(
+      `${wrap(leftOut, 80).join('\n')}\nTo run more: npm run verify -- ${isQuick ? '--ci' : '--full'}`,
     );
-    printLine('To run everything: npm run verify -- --full');
-  }
   return checks.concat(tools, tests.checks);
 }
 

@@ -8,6 +8,9 @@ import { askedExercises, isAsked } from './asked.ts';
 import { guaranteesOf, SMOKE } from './guarantees-of.ts';
 import { withBrowser } from './in-browser.ts';
 import { judgeOnce } from './judge-once.ts';
+import { isSample } from './sample.ts';
+import { isProject } from '../../workspace/exercises/curriculum.ts';
+import { reconciled } from '../../engine/guarantee/marking/reconcile.ts';
 
 const others = (await Promise.all(askedExercises.map(alsoRight))).flat();
 
@@ -15,7 +18,9 @@ const sameInBrowser = await withBrowser();
 
 test.each(others)('%s, written otherwise: %s', async (_, _name, exercise, path, code) => {
   const guarantees = await guaranteesOf(exercise, path, code);
-  const outcomes = guarantees.map((guarantee) => judgeOnce(guarantee, { quick: true }));
+  // A quick look asks for no coverage, and a project's whole designs are the most likely to miss that.
+  const quick = isSample || !isProject(exercise);
+  const outcomes = reconciled(guarantees.map((guarantee) => judgeOnce(guarantee, { quick })));
   for (const { id, verdict, story } of outcomes) expect(verdict, `${id}\n${story}`).toBe('holds');
   // What counts states says most about a difference.
   const counted = outcomes.filter(({ explored }) => explored !== undefined);

@@ -4,7 +4,6 @@ import { describe, expect, test } from 'vitest';
 import { reconciled } from '../../engine/guarantee/marking/reconcile.ts';
 import { sentenceIn } from '../../engine/story/report.ts';
 import { findExercise } from '../../workspace/exercises/catalog.ts';
-import { rightAnswers } from '../../workspace/exercises/right-answers.ts';
 import { findMistake } from '../../workspace/exercises/known-mistakes.ts';
 import { withMistake } from '../../workspace/runner/run-mistake.ts';
 import { isAsked } from './asked.ts';
@@ -27,15 +26,6 @@ async function judgedIn(id: string, code: string) {
   const levels = await guaranteesOf(exercise, exercise.solution, code);
   return reconciled(levels.map((it) => judgeOnce(it)));
 }
-
-// The quick look that other right answers get asks for no coverage.
-describe.for([ID, SHARDED].filter((id) => isAsked(id)))('a right design of %s', async (id) => {
-  const [, ...others] = await rightAnswers(findExercise(id));
-  test.for(others)('passes all runs: $title', async ({ code }) => {
-    const failed = (await judgedIn(id, code)).filter(({ verdict }) => verdict !== 'holds');
-    expect(failed.map(({ story }) => story)).toEqual([]);
-  });
-});
 
 describe.runIf(isAsked(ID))('designs of a key-value store', () => {
   const exercise = findExercise(ID);

@@ -33,8 +33,11 @@ import { type Schedule, readSchedule } from '../../engine/scripted/schedule.ts';
 import { withSlips } from '../../engine/slips/slips.ts';
 import { RandomStream } from '../../engine/simulator/random.ts';
 import { askedExercises, isAsked, records } from './asked.ts';
+import { sampleById } from './sample.ts';
 
-describe.each(askedExercises.filter(hasGame))('the game of exercise $id', async (exercise) => {
+const games = sampleById(askedExercises.filter(hasGame), '00 05');
+
+describe.each(games)('the game of exercise $id', async (exercise) => {
   if (records) await searchRuns(exercise, 0);
   const data = await caseOf(exercise);
   const { game, best, bugs } = data;

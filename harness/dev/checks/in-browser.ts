@@ -7,6 +7,7 @@ import { testsHash } from '../../workspace/runner/judged-once.ts';
 import { hashOf } from '../../workspace/runner/verdict-store.ts';
 import { comparesWithBrowser } from './asked.ts';
 import { storedOrMade } from './judge-once.ts';
+import { isSample } from './sample.ts';
 
 /**
  * For the checks: an attempt gets the same verdicts, points and states in the browser (`npm run playground`) as here.
@@ -36,6 +37,7 @@ export async function withBrowser(): Promise<
   const ofBrowser = hashOf([browser.version(), program, PAGE]);
   let latest: { readonly exercise: Exercise; readonly hash: string } | undefined;
   return async (exercise, code, outcomes, options) => {
+    if (isSample && !SAMPLE.test(exercise.id)) return;
     if (latest?.exercise !== exercise) {
       const tests = await testsOnPage(exercise);
       await page.evaluate(`tests = ${JSON.stringify(tests)}`);
@@ -63,6 +65,9 @@ export async function withBrowser(): Promise<
 function numbersOf(outcomes: readonly Outcome[]): object {
   return outcomes.map(({ id, verdict, points, explored }) => ({ id, verdict, points, explored }));
 }
+
+/** The exercises that CI compares. Together they have drawn examples, generated runs and model checking. */
+const SAMPLE = /^(00|01|06)-/;
 
 const PAGE = `
 let tests;

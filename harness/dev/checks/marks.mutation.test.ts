@@ -2,10 +2,11 @@ import { describe, expect, test } from 'vitest';
 import type { Outcome } from '../../engine/guarantee/marking/judge.ts';
 import { askedExercises } from './asked.ts';
 import { marked, unwrittenFrom } from './marked.ts';
+import { sampleById } from './sample.ts';
 
 // The marks of unfinished solutions.
 
-describe.each(askedExercises)('the marks of $id', (exercise) => {
+describe.each(sampleById(askedExercises, '00 01 02 12'))('the marks of $id', (exercise) => {
   // A guarantee that holds has reached no placeholder, so it doesn't matter what replaces those.
   const held = new Map<string, Outcome>();
 

@@ -6,6 +6,7 @@ import { withMistake } from '../../workspace/runner/run-mistake.ts';
 import { copyOpening, hasOpening } from '../bench/copied-opening.ts';
 import { ourExercises } from './asked.ts';
 import { judgeOnce, loaderOf } from './judge-once.ts';
+import { sampleById } from './sample.ts';
 
 // One seed shows that a mistake can be found. `npm run bench openings` measures how reliably.
 
@@ -17,7 +18,9 @@ test.for(ourExercises)('$id opens with its main property, or says why it has non
   expect(hasOpening(exercise)).toBe(!hasExcuse);
 });
 
-describe.for(ourExercises.filter(hasOpening))('the copied opening of $id', async (exercise) => {
+const openings = sampleById(ourExercises.filter(hasOpening), '00 01 12');
+
+describe.for(openings)('the copied opening of $id', async (exercise) => {
   const guaranteeFor = await copyOpening(exercise, loaderOf);
   const classics = (await knownMistakes(exercise)).filter(({ classic }) => classic);
 

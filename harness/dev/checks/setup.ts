@@ -1,4 +1,4 @@
-// Vitest's setup file for the quick checks. They share their threads, and loading an attempt freezes JavaScript's
+// Vitest's setup file for the content tests. They share their threads, and loading an attempt freezes JavaScript's
 // built-ins. Freezing those before any test runs means that the order of the test files doesn't matter.
 import { protectBuiltIns } from '../../engine/guarantee/language/built-ins.ts';
 

@@ -1,4 +1,6 @@
+import { isCore } from '../../workspace/exercises/curriculum.ts';
 import { ourExercises } from './asked.ts';
-import { testWholeSolutions } from './whole-solution.ts';
+import { testStubs, testWholeSolutions } from './solution-tests.ts';
 
 await testWholeSolutions(ourExercises);
+testStubs(ourExercises.filter((each) => !isCore(each)));

@@ -8,8 +8,11 @@ import { withMistake } from '../../workspace/runner/run-mistake.ts';
 import { ourExercises } from './asked.ts';
 import { tourWith } from './guarantees-of.ts';
 import { examineOnce } from './judge-once.ts';
+import { sampleById } from './sample.ts';
 
-describe.for(ourExercises.filter(tourFile))('the tour of $id', (exercise) => {
+const toured = sampleById(ourExercises.filter(tourFile), '02 06');
+
+describe.for(toured)('the tour of $id', (exercise) => {
   test('plays to its end with each right answer', async () => {
     const { length } = (await tourWith(exercise, solutionOf(exercise))).scenes;
     for (const { title, code } of await rightAnswers(exercise)) {

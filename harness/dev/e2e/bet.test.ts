@@ -4,7 +4,8 @@ import { afterAll, expect, onTestFinished, test } from 'vitest';
 import { betsOf } from '../../workspace/progress/bets.ts';
 import { findExercise } from '../../workspace/exercises/catalog.ts';
 import { copyCheckout } from './copied-checkout.ts';
-import { hasTmux, terminal } from './terminal.ts';
+import { terminal } from './terminal.ts';
+import { hasTmux } from '../verify/installed.ts';
 
 const checkout = copyCheckout();
 afterAll(() => checkout.remove());
@@ -32,7 +33,7 @@ test('it takes a bet before it tells', async () => {
   expect((await checkout.told('bet', '01', 'clock-condition')).said).toContain('You win');
 });
 
-test.skipIf(!hasTmux)('in a terminal, it asks for the bet', async () => {
+test.skipIf(!hasTmux())('in a terminal, it asks for the bet', async () => {
   const screen = terminal(`'${process.execPath}' harness/cli/launch.js bet 01`, {
     cwd: checkout.root,
   });

@@ -132,6 +132,7 @@ export function outsideOfVitest(): NodeJS.ProcessEnv {
     'KATA_VERIFY',
     'KATA_ONLY',
     'KATA_UPDATE',
+    'KATA_SAMPLE',
     'NODE_ENV',
     'TEST',
     'NODE_EXTRA_CA_CERTS',

@@ -8,9 +8,10 @@ import { DEFAULT_SEED } from '../../engine/guarantee/guarantee.ts';
 import { type Exercise, findExercise } from '../../workspace/exercises/catalog.ts';
 import { tokenOf, versionOf } from '../../workspace/progress/last-failure.ts';
 import { outsideOfVitest, spawnCommand } from './command.ts';
-import { hasTmux, terminal } from './terminal.ts';
+import { terminal } from './terminal.ts';
 import { ROOT } from '../../workspace/system/paths.js';
 import { makeTemporaryFolder } from '../../workspace/system/temporary-folder.ts';
+import { hasTmux } from '../verify/installed.ts';
 
 const paxos = findExercise('05');
 const quorum = findExercise('00');
@@ -164,7 +165,7 @@ test.each([
   expect(await says(/(43|Error.*)/)).toBe('43');
 });
 
-test.skipIf(!hasTmux)(
+test.skipIf(!hasTmux())(
   'in a terminal, it also waits for a failure that has no diagram',
   async () => {
     attempt(quorum, [['Math.floor(n / 2) + 1', 'Math.ceil(n / 2)']], 'receive');

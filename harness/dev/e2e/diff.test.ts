@@ -4,7 +4,8 @@ import { afterAll, describe, expect, test } from 'vitest';
 import { save } from '../../workspace/system/save.ts';
 import { copyCheckout } from './copied-checkout.ts';
 import { ownPaxos } from './own-paxos.ts';
-import { hasTmux, terminal } from './terminal.ts';
+import { terminal } from './terminal.ts';
+import { hasTmux } from '../verify/installed.ts';
 
 const checkout = copyCheckout({ git: true });
 const bare = copyCheckout();
@@ -71,7 +72,7 @@ test('encoding, line ends and tabs are no changes, but such files are not called
   );
 });
 
-test.runIf(hasTmux)('Ctrl-D at the question means no', async () => {
+test.runIf(hasTmux())('Ctrl-D at the question means no', async () => {
   writeFileSync(join(checkout.root, stub), 'todo("1", "tick");');
   const diff = `"${process.execPath}" harness/cli/launch.js diff 01; echo "exit $?"; read line`;
   const screen = terminal(diff, { cwd: checkout.root, env: { INIT_CWD: checkout.root } });
@@ -221,7 +222,7 @@ describe('step by step', () => {
     expect((await diff('eve')).said).toMatch(/isn't in class. There are: ada, bob, bobby/);
   });
 
-  test.runIf(hasTmux)('a wide terminal gets the steps, side by side', async () => {
+  test.runIf(hasTmux())('a wide terminal gets the steps, side by side', async () => {
     const wrong = checkout.read(solution).replace('this.time += 1;', 'this.time += 0;');
     save(join(room, 'ada', stub.replace('exercises/', '')), wrong);
     const line = `"${process.execPath}" harness/cli/launch.js diff 01 ada --from class`;

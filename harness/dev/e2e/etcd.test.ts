@@ -1,18 +1,18 @@
-import { execFile, spawn, spawnSync } from 'node:child_process';
+import { execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { connect, createServer } from 'node:net';
 import { promisify } from 'node:util';
 import { expect, onTestFinished, test } from 'vitest';
 import { spawnCommand } from './command.ts';
 import { emptied } from './emptied.ts';
-import { hasTmux, terminal } from './terminal.ts';
+import { terminal } from './terminal.ts';
 import { ROOT } from '../../workspace/system/paths.js';
 import { makeTemporaryFolder } from '../../workspace/system/temporary-folder.ts';
+import { hasEtcdctl, hasTmux } from '../verify/installed.ts';
 
 /** Versions before 3.4 need the first one. On a busy machine, an election may take longer than the usual 5 s. */
 const env = { ...process.env, ETCDCTL_API: '3', ETCDCTL_COMMAND_TIMEOUT: '1m' };
-const hasEtcdctl = spawnSync('etcdctl', ['version'], { env }).status === 0;
-const missing = hasTmux ? (hasEtcdctl ? undefined : 'etcdctl') : 'tmux';
+const missing = hasTmux() ? (hasEtcdctl() ? undefined : 'etcdctl') : 'tmux';
 const told = missing === undefined ? '' : `: skipped, because ${missing} is not installed`;
 
 test.skipIf(missing !== undefined)(

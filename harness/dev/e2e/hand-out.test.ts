@@ -131,7 +131,10 @@ test.each([
 });
 
 test('playground works, and its page has the stub instead of the attempt', () => {
+  const course = join(attendee, 'exercises/course.txt');
+  writeFileSync(course, '00\n01\n');
   const { exitCode, stdout, stderr } = spawnCommand(['playground'], { root: attendee });
+  rmSync(course);
   const said = (stdout + stderr).replaceAll(/\s+/g, ' ');
   expect(said).toMatch(/playground\.html/);
   expect(said).not.toMatch(MISSING);

@@ -6,7 +6,8 @@ import { checkNode } from '../../base/node-version.js';
 import { explainNpmError } from '../../base/npm.js';
 import { copyCheckout } from './copied-checkout.ts';
 import { smallKata } from './small-kata.ts';
-import { hasTmux, terminal } from './terminal.ts';
+import { terminal } from './terminal.ts';
+import { hasTmux } from '../verify/installed.ts';
 
 const checkout = copyCheckout();
 afterAll(() => checkout.remove());
@@ -48,7 +49,7 @@ const SLOW_NPM = `import { existsSync, mkdirSync, watch, writeFileSync } from 'n
   for (const name of ['a', 'b']) mkdirSync('node_modules/' + name, { recursive: true });
   writeFileSync('node_modules/a/package.json', '{}');`;
 
-test.runIf(hasTmux).for([
+test.runIf(hasTmux()).for([
   { where: 'in a terminal', pipe: '', stays: /first\.\nran start\n/ },
   { where: 'through a pipe', pipe: '2>&1 | cat', stays: /first\.\n(.* \d+ s\n)+ran start\n/ },
 ])('an install shows its progress while npm runs, $where', async ({ pipe, stays }) => {

@@ -7,10 +7,11 @@ import { describe, expect, onTestFinished, test } from 'vitest';
 import { findExercise } from '../../workspace/exercises/catalog.ts';
 import { outsideOfVitest, temporaryIn, withBareDashes } from './command.ts';
 import { emptied } from './emptied.ts';
-import { hasTmux, terminal } from './terminal.ts';
+import { terminal } from './terminal.ts';
 import { ROOT } from '../../workspace/system/paths.js';
 import { copy } from '../../base/platform/files.js';
 import { makeTemporaryFolder } from '../../workspace/system/temporary-folder.ts';
+import { hasTmux } from '../verify/installed.ts';
 
 const folder = makeTemporaryFolder('live ');
 
@@ -118,23 +119,26 @@ test('passes messages on to an object store, over HTTP', async () => {
   expect([exitCode, left]).toEqual([0, []]);
 });
 
-test.skipIf(!hasTmux)('a paused leader is replaced, and votes again when it goes on', async () => {
-  const command = `'${process.execPath}' harness/cli/launch.js live 06 --from solutions`;
-  const screen = terminal(command, { cwd: ROOT, env: temporaryIn(folder) });
-  onTestFinished(screen.close);
-  await screen.says(/leads term \d+/);
-  screen.press('p');
-  const id = (await screen.says(/s\d is paused/)).slice(0, 2);
-  await screen.says(new RegExp(`(?!${id})s\\d leads term \\d+`));
-  screen.press('p');
-  await screen.says(`${id} goes on`);
-  // With that leader dead, a majority needs the one that was paused.
-  screen.press('k');
-  await screen.says(/is dead/);
-  await screen.says(/leads term \d+/);
-});
+test.skipIf(!hasTmux())(
+  'a paused leader is replaced, and votes again when it goes on',
+  async () => {
+    const command = `'${process.execPath}' harness/cli/launch.js live 06 --from solutions`;
+    const screen = terminal(command, { cwd: ROOT, env: temporaryIn(folder) });
+    onTestFinished(screen.close);
+    await screen.says(/leads term \d+/);
+    screen.press('p');
+    const id = (await screen.says(/s\d is paused/)).slice(0, 2);
+    await screen.says(new RegExp(`(?!${id})s\\d leads term \\d+`));
+    screen.press('p');
+    await screen.says(`${id} goes on`);
+    // With that leader dead, a majority needs the one that was paused.
+    screen.press('k');
+    await screen.says(/is dead/);
+    await screen.says(/leads term \d+/);
+  },
+);
 
-test.skipIf(!hasTmux)(
+test.skipIf(!hasTmux())(
   'in a terminal, keys break things, curl finds what it wrote, and ?quick may not',
   async () => {
     const command = `'${process.execPath}' harness/cli/launch.js live 11 --from solutions`;

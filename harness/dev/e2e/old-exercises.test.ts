@@ -16,7 +16,8 @@ import { SMOKE } from '../checks/guarantees-of.ts';
 import { judgeOnce, loaderOf } from '../checks/judge-once.ts';
 import { outsideOfVitest } from './command.ts';
 import { copyCheckout, importFrom } from './copied-checkout.ts';
-import { distinctReleases, IN_HISTORY } from './released.ts';
+import { distinctReleases, SWEPT_RELEASES } from './released.ts';
+import { sampleOf } from '../checks/sample.ts';
 
 // The exercises of a release stand for those that instructors wrote against it. The first version of each is graded
 // with all its runs, and each later version gets a smoke test. Every version also has to reject some of its own known
@@ -44,12 +45,14 @@ const namesIn = (files: readonly string[], name: RegExp) => [
   ...new Set(files.flatMap((file) => name.exec(file) ?? [])),
 ];
 const idsIn = (files: readonly string[]) => namesIn(files, /(?<=\texercises\/)\d\d-[^/]+/);
-const commits = IN_HISTORY.map(({ commit }) => commit);
+const commits = SWEPT_RELEASES.map(({ commit }) => commit);
 const trees = commits.map(filesOf);
 /** In 35043ce, 08's `cap` blames the solution for a rare, correct run. With `--runs 400`, it does so on its own harness. */
 const soundIdsIn = (files: readonly string[], commit: string) =>
   idsIn(files).filter((id) => commit !== '35043ce' || id !== '08-cap-lab');
 
+/** The exercises that CI judges. Together they use scripts, walks, model checking and the shared files for Raft. */
+const SAMPLE = /^(01|02|06|12)-/;
 const IN_VITEST = '03-linearizable-register';
 /** Vitest resolves released paths in its own way. These releases each import another set of them. */
 const withOtherImports = distinctReleases((commit) => {
@@ -62,7 +65,7 @@ describe.each(commits)('the exercises of release %s', (release) => {
   const earlier = new Set(trees.slice(0, nth).flat());
   const changed = trees[nth]!.filter((file) => file.endsWith('.ts') && !earlier.has(file));
   const graded = trees.slice(0, nth).flatMap((files, i) => soundIdsIn(files, commits[i]!));
-  const ids = soundIdsIn(changed, release);
+  const ids = sampleOf(soundIdsIn(changed, release), (id) => SAMPLE.test(id));
   const newIds = ids.filter((id) => !graded.includes(id));
   beforeAll(() => replaceExercises(checkout.root, release));
 
@@ -139,7 +142,8 @@ describe.each(commits)('the exercises of release %s', (release) => {
   test('have labs that measure, or that an earlier release has byte for byte', () => {
     const labs = trees[nth]!.filter((file) => file.endsWith('/lab.ts'));
     expect(labs).not.toEqual([]);
-    for (const id of idsIn(labs.filter((file) => !earlier.has(file)))) {
+    const newLabs = idsIn(labs.filter((file) => !earlier.has(file)));
+    for (const id of sampleOf(newLabs, (_, i) => i === newLabs.length - 1)) {
       const { said, exitCode } = checkout.spawned([
         'lab',
         id,

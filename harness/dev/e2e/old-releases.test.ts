@@ -9,7 +9,8 @@ import { ROOT } from '../../workspace/system/paths.js';
 import { save } from '../../workspace/system/save.ts';
 import { copyCheckout } from './copied-checkout.ts';
 import { distinctReleases, storedBy } from './released.ts';
-import { hasTmux, terminal } from './terminal.ts';
+import { terminal } from './terminal.ts';
+import { hasTmux } from '../verify/installed.ts';
 
 const checkout = copyCheckout();
 afterAll(checkout.remove);
@@ -17,8 +18,7 @@ afterAll(checkout.remove);
 describe.each(RELEASES)('release $commit', ({ commit, version }) => {
   test('is in the history, with its version', ({ skip }) => {
     const manifest = gitKnows(ROOT, 'show', `${commit}:package.json`);
-    const why = `Skipped the exercises and updates of ${commit}, because git's history lacks them.`;
-    skip(manifest === undefined, `${why}\nNext: git fetch --unshallow`);
+    skip(manifest === undefined);
     expect(manifest).toContain(`"version": "${version}"`);
   });
 });
@@ -53,7 +53,7 @@ const EXERCISE = ['exercises/11-replicated-log', 'solutions/11-replicated-log'];
 // A copy of the repository may lack the history.
 const oldFiles = gitKnows(ROOT, 'ls-tree', '-r', '--name-only', '35043ce', ...EXERCISE);
 
-test.runIf(hasTmux && oldFiles)('curl writes and reads at the door of 35043ce', async () => {
+test.runIf(hasTmux() && oldFiles)('curl writes and reads at the door of 35043ce', async () => {
   for (const file of oldFiles?.trim().split('\n') ?? [])
     save(join(checkout.root, file), gitKnows(ROOT, 'show', `35043ce:${file}`) ?? '');
   const command = `'${process.execPath}' harness/cli/launch.js live 11 --from solutions`;

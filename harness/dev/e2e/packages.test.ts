@@ -13,8 +13,9 @@ import { remove } from '../../base/platform/files.js';
 import type * as Library from '../../library/index.ts';
 import { findPrograms } from '../../library/postgres/real/server.ts';
 import { ROOT } from '../../workspace/system/paths.js';
-import { blocksOf, hasRedis, NAME, projectWithScripts, runVitest } from './packed-library.ts';
+import { blocksOf, NAME, projectWithScripts, runVitest } from './packed-library.ts';
 import type { Folder } from './small-kata.ts';
+import { hasRedis } from '../verify/installed.ts';
 
 const pageOf = (name: string) => readFileSync(join(ROOT, 'docs/library', name), 'utf8');
 const inOneLine = (screen: string) => screen.replaceAll(/\s+/g, ' ');

@@ -1,4 +1,4 @@
-import { execSync, spawnSync } from 'node:child_process';
+import { execSync } from 'node:child_process';
 import { existsSync, mkdtempSync, readFileSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -52,11 +52,6 @@ export function runVitest(project: Folder, ...files: readonly string[]): string 
 export function blocksOf(page: string): readonly string[] {
   const text = readFileSync(join(ROOT, page), 'utf8');
   return [...text.matchAll(/^```\w+\n([^]*?)\n```$/gm)].map(([, block = '']) => block);
-}
-
-/** Whether this machine has the program that `redis()` needs. */
-export function hasRedis(): boolean {
-  return spawnSync('redis-server', ['--version']).status === 0;
 }
 
 function emptyProject(): Folder {

@@ -2,7 +2,8 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, onTestFinished, test } from 'vitest';
 import { copyCheckout } from './copied-checkout.ts';
-import { hasTmux, terminal } from './terminal.ts';
+import { terminal } from './terminal.ts';
+import { hasTmux } from '../verify/installed.ts';
 
 // Does what "Your first property test" says.
 
@@ -26,7 +27,7 @@ test('it finds a new-old inversion in a green answer, and shows the sentence and
   expect(exitCode).toBe(1);
 });
 
-test.skipIf(!hasTmux)("a window of 100 by 30 doesn't fold Alice's write away", async () => {
+test.skipIf(!hasTmux())("a window of 100 by 30 doesn't fold Alice's write away", async () => {
   writeFileSync(join(kata.root, 'exercises/02-quorum-reads/mine.test.ts'), code);
   const window = terminal(`npm ${command} -- --from solutions`, {
     columns: 100,

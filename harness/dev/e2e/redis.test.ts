@@ -8,8 +8,9 @@ import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 
 import { remove } from '../../base/platform/files.js';
 import { failureOf, failureText } from '../../library/failure-of.ts';
 import type * as Library from '../../library/index.ts';
-import { hasRedis, NAME, projectWithScripts } from './packed-library.ts';
+import { NAME, projectWithScripts } from './packed-library.ts';
 import type { Folder } from './small-kata.ts';
+import { hasRedis } from '../verify/installed.ts';
 
 type RedisClass = Awaited<ReturnType<typeof Library.redis>>;
 /** Gets a function that opens a connection with ioredis. */

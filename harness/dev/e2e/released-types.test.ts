@@ -8,7 +8,7 @@ import { gitKnows } from '../../base/git.js';
 import { ROOT } from '../../workspace/system/paths.js';
 import { makeTemporaryFolder } from '../../workspace/system/temporary-folder.ts';
 import { type Breaks, findChangedExports, type PublicModule } from './changed-exports.ts';
-import { IN_HISTORY } from './released.ts';
+import { SWEPT_RELEASES } from './released.ts';
 
 const SHARED = 'exercises/shared';
 const ENTRY_POINTS = [
@@ -38,7 +38,7 @@ const CONTRADICTED: Readonly<Record<string, readonly string[]>> = {
 };
 
 const folder = makeTemporaryFolder().replaceAll(sep, '/');
-const commits = IN_HISTORY.map(({ commit }) => commit);
+const commits = SWEPT_RELEASES.map(({ commit }) => commit);
 let breaks: readonly Breaks[];
 
 beforeAll(() => {

@@ -11,9 +11,10 @@ import { outsideOfVitest, temporaryIn } from './command.ts';
 import { copyCheckout } from './copied-checkout.ts';
 import { findBarriersInEachView } from './each-view.ts';
 import { Folder } from './small-kata.ts';
-import { hasTmux, terminal } from './terminal.ts';
+import { terminal } from './terminal.ts';
 import { watched } from './watched-page.ts';
 import { makeTemporaryFolder } from '../../workspace/system/temporary-folder.ts';
+import { hasTmux } from '../verify/installed.ts';
 
 const checkout = copyCheckout({ git: true });
 // Two exercises are enough, and quicker to build and to grade.
@@ -71,7 +72,13 @@ afterAll(async () => {
   await checkout.remove();
 });
 
-describe.skipIf(lacksChromium || !hasTmux)('a workshop', () => {
+test("the editor's language service is next to the kata's page", async () => {
+  const asked = await fetch(new URL('/playground-types.js', room.addresses.attendees));
+  expect(asked.headers.get('content-type')).toContain('text/javascript');
+  expect(await asked.text()).toContain('window.kataTypes');
+});
+
+describe.skipIf(lacksChromium || !hasTmux())('a workshop', () => {
   let browser: Browser;
   let instructor: Page;
   const problems: (readonly string[])[] = [];
@@ -213,7 +220,7 @@ test.each([
   expect(exitCode).toBe(2);
 });
 
-test.skipIf(!hasTmux)('Ctrl-C also ends the question for a name', async () => {
+test.skipIf(!hasTmux())('Ctrl-C also ends the question for a name', async () => {
   const command = `'${process.execPath}' harness/cli/launch.js start --room ${room.addresses.attendees}`;
   const screen = terminal(command, { cwd: checkout.root });
   await screen.says('Your name');

@@ -1,6 +1,6 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { readdirSync, readFileSync, statSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
@@ -9,6 +9,7 @@ import { serveSlides, type SlidesServer } from '../../apps/slides/slides-server.
 import { spawnCommand } from './command.ts';
 import { copyCheckout } from './copied-checkout.ts';
 import { ROOT } from '../../workspace/system/paths.js';
+import { save } from '../../workspace/system/save.ts';
 
 const folder = new URL('../../../slides/', import.meta.url);
 const files = readdirSync(folder).filter((file) => /^\d\d-.*\.md$/.test(file));
@@ -77,8 +78,9 @@ describe('npm run slides', () => {
     expect(await ended).toEqual([0, null]);
   });
 
-  test('builds a folder of at most 8 MB, and says where it is', async () => {
+  test('builds a folder with all pages, and says where it is', async () => {
     const checkout = copyCheckout();
+    save(join(checkout.root, 'exercises/course.txt'), '00\n01\n');
     const { exitCode, stdout } = checkout.spawned(['slides', '--build']);
     expect(stdout).toMatch(/^Slides: .*index\.html\nNext: open it in a browser/);
     const built = join(checkout.root, '.kata/slides');
@@ -92,8 +94,6 @@ describe('npm run slides', () => {
       'slides.css',
       'slides.js',
     ]);
-    const sizes = names.map((name) => statSync(join(built, name)).size);
-    expect(sizes.reduce((sum, size) => sum + size, 0)).toBeLessThan(8_000_000);
     expect(exitCode).toBe(0);
     await checkout.remove();
   });

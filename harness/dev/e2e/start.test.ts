@@ -9,7 +9,8 @@ import { command } from './command.ts';
 import { copyCheckout } from './copied-checkout.ts';
 import { remembered } from '../../workspace/system/state-dir.ts';
 import { Folder } from './small-kata.ts';
-import { hasTmux, terminal, type Terminal } from './terminal.ts';
+import { terminal, type Terminal } from './terminal.ts';
+import { hasTmux } from '../verify/installed.ts';
 
 const clock = join('exercises', '01-lamport-clock', 'lamport-clock.ts');
 const KEYS = 'q quit';
@@ -85,7 +86,7 @@ test("the project's own tests leave no progress behind", async () => {
   expect(remembered('current.txt')).toBe(before);
 });
 
-describe.skipIf(!hasTmux)('npm start in a terminal', () => {
+describe.skipIf(!hasTmux())('npm start in a terminal', () => {
   let open: Terminal[] = [];
 
   afterEach(() => {

@@ -16,8 +16,6 @@ export interface Terminal {
   close(): void;
 }
 
-export const hasTmux = spawnSync('tmux', ['-V']).status === 0;
-
 /**
  * Runs a command in tmux. In its control mode it reports everything that the terminal shows, so there's no
  * need to poll. At its end, the terminal says `it ended with 0`, and stays open until it's closed.

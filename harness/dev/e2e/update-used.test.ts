@@ -9,8 +9,8 @@ import { RELEASES } from '../../compat/releases.ts';
 import { CORE, CURRICULUM } from '../../workspace/exercises/curriculum.ts';
 import { ROOT } from '../../workspace/system/paths.js';
 import { copyCompiled } from './copied-checkout.ts';
-import { IN_HISTORY } from './released.ts';
 import { Folder, killUpdate } from './small-kata.ts';
+import { hasAllReleases } from '../verify/installed.ts';
 
 // Whole checkouts, with edits wherever a screen or a document invites them, and each with the updater that it has.
 
@@ -93,7 +93,7 @@ function expectAdditionsToPass(checkout: Folder, said: string, hasPastedRun: boo
   expect(checkout.kata(['test', '50'])).toContain('✓ uses-helper');
 }
 
-describe.runIf(IN_HISTORY.length === RELEASES.length)('a used checkout', () => {
+describe.runIf(hasAllReleases())('a used checkout', () => {
   beforeAll(() => {
     around.git('clone', '--quiet', '--shared', '--no-checkout', ROOT, 'ours');
     ours.git('symbolic-ref', 'HEAD', 'refs/heads/published');

@@ -1,6 +1,6 @@
 import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { exercises } from '../../workspace/exercises/catalog.ts';
 import { save } from '../../workspace/system/save.ts';
 import { commit, copyCheckout } from './copied-checkout.ts';
@@ -34,11 +34,41 @@ test('a part of the answer without its private stays out of the stub', () => {
   edit('solutions/99-prices/prices.ts', '  newest = 0', '  private newest = 0');
 });
 
+const SLIP = "/checks/more/rows.ts:3, in newest-price: A row names 'sho', which is no process";
+
+/** Begins an exercise from the example with tables, and returns its test file. */
+function beginWithTables(id: string): string {
+  mkdirSync(join(checkout.root, 'exercises', id));
+  checkout.spawned(['verify', id, '--fix']);
+  const name = id.slice(3);
+  const file = `exercises/${id}/${name}.test.ts`;
+  save(
+    join(checkout.root, file),
+    checkout.read('.github/new-exercise/with-tables.ts').replaceAll('its-name', name),
+  );
+  return file;
+}
+
+/** Misspells a process in a subfolder of checks/. */
+function plantSlip(testFile: string): void {
+  const rows = "export const someRows = () => [row('office sends 1'), row('sho gets 1')];\n";
+  save(
+    join(checkout.root, testFile, '../checks/more/rows.ts'),
+    `import { row } from '#harness';\n\n${rows}`,
+  );
+  edit(testFile, ".ts';", ".ts';\nimport { someRows } from './checks/more/rows.ts';");
+  edit(testFile, '3`),', '3`),\n  prices.random(2, someRows),');
+}
+
 test('the example passes, the sums are right, and an attempt in the stub is kept', () => {
   const row = '| 0:55 | 30      | [01 ';
   edit('docs/teaching/four-days.md', row, `| 0:00 | 7 | Break |\n${row}`);
   writeFileSync(join(checkout.root, 'exercises/99-prices/prices.ts'), '// my attempt\n');
+  const halfWritten = join(checkout.root, 'exercises/23-gossip/draft.ts');
+  save(halfWritten, "export const n: number = '';\n");
   const { said } = checkout.spawned(['verify', '99', '--fix']);
+  rmSync(halfWritten);
+  expect(said).toContain('Warning: exercises/23-gossip has type errors');
   expect(said).toMatch(/npm run restore 99 001 .* \d+ passed, 0 failed/);
   expect(checkout.read('.kata/attempts/001/99-prices/prices.ts')).toBe('// my attempt\n');
   const sum = exercises().reduce((all, { minutes }) => all + minutes, 0);
@@ -51,51 +81,60 @@ test('the example passes, the sums are right, and an attempt in the stub is kept
   expect(checkout.read('exercises/99-prices/README.md')).toMatch(/\| 50 \| all \|\n\n<\/details>/);
 });
 
-const TEST = 'exercises/99-prices/prices.test.ts';
-const ROWS = 'exercises/99-prices/checks/more/rows.ts';
-const SLIP = `${ROWS}:3, in newest-price: A row names 'sho', which is no process`;
+// A run as far as the types and the tests is slow, so this one checks three new exercises at once.
+describe('--changed', () => {
+  let said: string;
+  let failures: readonly string[];
+  beforeAll(() => {
+    // The other tests would only take time.
+    for (const folder of ['harness', 'slides'].map((name) => join(checkout.root, name)))
+      for (const name of readdirSync(folder, { recursive: true, encoding: 'utf8' }))
+        if (/(?<!mistakes\.mutation|core-solutions|explore\.slow)\.test\.ts$/.test(name))
+          rmSync(join(folder, name));
+    commit(checkout.root);
+    // It's a link here, and .gitignore only has the folder.
+    save(join(checkout.root, '.git/info/exclude'), 'node_modules');
 
-test('the example with tables passes, with warnings for a false that means "holds" and for the types of another attempt', () => {
-  const tables = checkout.read('.github/new-exercise/with-tables.ts');
-  writeFileSync(join(checkout.root, TEST), tables.replaceAll('its-name', 'prices'));
-  edit(TEST, 'versionIn(before)) return;', 'versionIn(before)) return false as never;');
-  edit(
-    TEST,
-    "'./prices.ts';",
-    "'./prices.ts';\nexport type * as shared from '../shared/index.ts';",
-  );
-  edit(
-    'exercises/23-gossip/gossip.ts',
-    'export class',
-    "export const n: number = '';\nexport class",
-  );
-  const { said, exitCode } = checkout.spawned(['verify', '99', '--fix']);
-  expect(said).toMatch(/Warning: .* monotonicReads returned false/);
-  expect(said).toContain('Warning: exercises/23-gossip has type errors');
-  expect(exitCode, said).toBe(0);
-});
+    const tables = beginWithTables('96-tables');
+    edit(tables, 'versionIn(before)) return;', 'versionIn(before)) return false as never;');
+    edit(tables, ".ts';", ".ts';\nexport type * as shared from '../shared/index.ts';");
+    plantSlip(beginWithTables('97-slip'));
+    const older = beginWithTables('98-older');
+    plantSlip(older);
+    const plain = (nth: number) =>
+      `(run, line) => verbs[${nth}]!.play(run, { ...line, version: Number(line.what) } as never)`;
+    edit(older, '  verbs,', `  verbs: {\n    sends: ${plain(0)},\n    gets: ${plain(1)},\n  },`);
+    edit('exercises/98-older/README.md', 'slips: fail\n', '');
 
-test('a slip in a subfolder of checks/ fails, with its place', async () => {
-  mkdirSync(join(checkout.root, ROWS, '..'), { recursive: true });
-  const rows = "export const someRows = () => [row('office sends 1'), row('shop gets 1')];\n";
-  writeFileSync(join(checkout.root, ROWS), `import { row } from '#harness';\n\n${rows}`);
-  edit(TEST, "'./prices.ts';", "'./prices.ts';\nimport { someRows } from './checks/more/rows.ts';");
-  edit(TEST, '3`),', '3`),\n  prices.random(2, someRows),');
-  expect((await checkout.told('test', '99', '--from', 'solutions')).exitCode).toBe(0);
-  edit(ROWS, 'shop', 'sho');
-  const { said, exitCode } = checkout.spawned(['verify', '99']);
-  expect(said).toContain(SLIP);
-  expect(exitCode).toBe(1);
-});
+    const result = checkout.spawned(['verify', '--changed', '--fix', '--slowest']);
+    said = result.said;
+    failures = result.stdout
+      .split(/^✗/m)
+      .slice(1)
+      .map((text) => text.split(/^\S/m)[0]!.replaceAll(/\s+/g, ' '));
+    expect(result.exitCode, said).toBe(1);
+  });
 
-test('with the verbs and the brief of an older release, that slip is a warning', () => {
-  const plain = (nth: number) =>
-    `(run, line) => verbs[${nth}]!.play(run, { ...line, version: Number(line.what) } as never)`;
-  edit(TEST, '  verbs,', `  verbs: {\n    sends: ${plain(0)},\n    gets: ${plain(1)},\n  },`);
-  edit('exercises/99-prices/README.md', 'slips: fail\n', '');
-  const { said, exitCode } = checkout.spawned(['verify', '99']);
-  expect(said).toContain(`Warning: ${SLIP}`);
-  expect(exitCode, said).toBe(0);
+  test('runs the slow tests of the changed exercises only, and says so', () => {
+    expect(said).toMatch(/Changed since \w+: exercises\/96-tables/);
+    expect(said).toMatch(/mutation, 1 file .* Left out: .* than 96-tables, 97-slip, 98-older\./);
+    expect(said).not.toContain('explore.slow');
+    // The mistakes of all exercises are about a thousand.
+    expect(said).toMatch(/ \d{2,3} passed/);
+  });
+
+  test('fails for a slip in a subfolder of checks/, with its place, and for nothing else', () => {
+    expect(failures.join()).toContain(`exercises/97-slip${SLIP}`);
+    expect(failures.filter((text) => !text.includes('97-slip'))).toEqual([]);
+  });
+
+  test('warns of a false that means "holds"', () => {
+    expect(said).toMatch(/Warning: exercises\/96-tables.* monotonicReads returned false/);
+  });
+
+  test('only warns of that slip with the verbs and the brief of an older release', () => {
+    expect(said).toContain(`Warning: exercises/98-older${SLIP}`);
+  });
 });
 
 test('a change to a written part is noticed, and the message says where the fact lives', () => {
@@ -123,28 +162,19 @@ test('--runs says which run catches which mistake', () => {
   );
 });
 
-test('--changed finds what only a slow test sees, and says what it left out', () => {
-  // The other tests would only take time.
-  for (const folder of ['harness', 'slides'].map((name) => join(checkout.root, name)))
-    for (const name of readdirSync(folder, { recursive: true, encoding: 'utf8' }))
-      if (/(?<!mistakes\.mutation|explore)\.test\.ts$/.test(name)) rmSync(join(folder, name));
-  commit(checkout.root);
-  // It's a link here, and .gitignore only has the folder.
-  save(join(checkout.root, '.git/info/exclude'), 'node_modules');
-  edit('solutions/01-lamport-clock/told.json', '"sentence": "', '"sentence": "Outdated. ');
-  const { said } = checkout.spawned(['verify', '--changed', '--slowest']);
-  expect(said).toMatch(/Changed since \w+: solutions\/01-lamport-clock\/told\.json\./);
-  expect(said).toMatch(/✗ \S+mistakes\.mutation\.test\.ts > .*Outdated/);
+test("--require-programs fails for what's missing, and says how to get it", () => {
+  const missing = { KATA_CHROMIUM: 'nowhere', REDIS_SERVER: 'nowhere' };
+  const { said, exitCode } = checkout.spawned(['verify', '--ci', '--require-programs'], missing);
   expect(said).toMatch(
-    /100 % mutation, 1 file .* Left out: · search tests: .* than 01-lamport-clock/,
+    /Chromium: .*install chromium.* Redis: .* git's history: .* 0 passed, 1 failed/,
   );
-  // The mistakes of all exercises are about a thousand.
-  expect(said).toMatch(/ \d\d passed/);
+  expect(exitCode).toBe(1);
 });
 
 test.each([
   ['--changed --full', 'without --full. Next: npm run verify -- --changed'],
   ['main --changed', 'Next: npm run verify -- --changed main'],
+  ['--ci --fix', 'without --fix. Next: npm run verify -- --ci'],
   ['--slowest many', 'Next: npm run verify -- --slowest 30'],
 ])('%s gets a sentence and the next command', (line, said) => {
   expect(checkout.spawned(['verify', ...line.split(' ')])).toMatchObject({

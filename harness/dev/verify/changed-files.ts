@@ -8,8 +8,6 @@ export interface ChangedFiles {
   readonly since: string;
   /** The files that were edited, added or deleted, whether that's committed or not. */
   readonly changed: readonly string[];
-  /** All files that git doesn't ignore, with the deleted ones. */
-  readonly files: readonly string[];
 }
 
 /**
@@ -33,7 +31,7 @@ export function findChanges(root: string, commit?: string): ChangedFiles | undef
     ...paths('ls-files', '--others', '--exclude-standard'),
   ];
   const since = git(root, ['rev-parse', '--short', base]);
-  return { since, changed, files: [...new Set([...paths('ls-files'), ...changed])] };
+  return { since, changed };
 }
 
 /** A download may lie inside of another repository, which knows none of its files. */

@@ -1,79 +1,75 @@
 import { expect, test } from 'vitest';
-import { findAffected } from './affected-tests.ts';
-import { findDependents } from './dependents.ts';
+import { findAffected, TESTS_BY_FOLDER } from './affected-tests.ts';
 import { pathsIn } from './files.ts';
 import {
   ALL,
   chooseTests,
+  CI,
   describeLeftOut,
   QUICK,
   scopeOfChanges,
   type TestFile,
 } from './scope.ts';
 
-const files = pathsIn('harness', 'slides', 'exercises', 'solutions')
-  // This file names the others, and would count as their test.
-  .filter((file) => file.includes('.') && !file.endsWith('/scope.test.ts'));
-const dependents = findDependents([...files, 'package.json', 'vitest.config.ts']);
-const affectedBy = (...changed: string[]) => findAffected(changed, dependents);
+const tests = pathsIn('harness', 'slides').filter((file) => file.endsWith('.test.ts'));
+const scopeOf = (...changed: string[]) => scopeOfChanges({ since: 'abc', changed });
 
 test.for([
-  ['an import', 'harness/apps/grade/search.ts', 'grade/checkouts', 'library/library'],
-  ['a command', 'harness/cli/commands/hint.ts', 'e2e/hint', 'e2e/lab'],
-  ['a thread', 'harness/apps/lab/measuring-thread.ts', 'e2e/lab', 'e2e/hint'],
-  ['a page', 'harness/apps/catch/browser/style.css', 'catch.browser', 'mistakes.mutation'],
-  ['the package', 'harness/library/postgres/real/scheduler.ts', 'e2e/postgres', 'simulator/disk'],
-  ['the compiled harness', 'harness/attempt/load-tour.ts', 'tours.mutation', 'simulator/disk'],
-  ['a deck', 'slides/00-welcome.md', 'decks.browser', 'mistakes.mutation'],
-  ['an exercise', 'solutions/01-lamport-clock/mistakes.ts', 'e2e/bet', 'library/library'],
-  ['a test', 'harness/dev/e2e/lab.test.ts', 'e2e/lab', 'e2e/hint'],
-] as const)('a change is followed through %s', ([, changed, runs, isLeftOut]) => {
-  const { tests, unplaced } = affectedBy(changed);
-  const named = (name: string) => files.filter((file) => file.endsWith(`/${name}.test.ts`));
-  const isRun = [runs, isLeftOut].flatMap(named).map((file) => tests.has(file));
-  expect({ isRun, unplaced }).toEqual({ isRun: [true, false], unplaced: [] });
+  ['harness/apps/grade/search.ts', 'e2e/grade', 'library/library'],
+  ['harness/apps/lab/measuring-thread.ts', 'e2e/lab', 'e2e/diff'],
+  ['harness/apps/catch/browser/style.css', 'catch.browser', 'mistakes.mutation'],
+  ['harness/library/postgres/real/scheduler.ts', 'e2e/postgres', 'e2e/hint'],
+  ['docs/library/redis.md', 'e2e/redis', 'e2e/hint'],
+  ['slides/00-welcome.md', 'decks.browser', 'mistakes.mutation'],
+  ['solutions/01-lamport-clock/mistakes.ts', 'mistakes.mutation', 'library/library'],
+  ['.github/new-exercise/README.md', 'e2e/verify', 'e2e/hint'],
+  ['harness/dev/e2e/lab.test.ts', 'e2e/lab', 'e2e/hint'],
+] as const)('a change to %s runs %s, but not %s', ([changed, ...names]) => {
+  const both = names.map((name) => ({
+    tier: 'e2e' as const,
+    file: tests.find((file) => file.endsWith(`/${name}.test.ts`))!,
+  }));
+  expect(chooseTests(both, scopeOf(changed))).toEqual([both[0]]);
 });
 
-test('the sweeps only judge the changed exercises, unless the harness has changed, too', () => {
-  const changed = ['solutions/01-lamport-clock/told.json', 'exercises/outages/chatgpt/chatgpt.ts'];
-  const { exercises, tests } = affectedBy(...changed);
-  expect(exercises).toEqual(['01-lamport-clock', 'chatgpt']);
-  expect(tests).toContain('harness/dev/checks/mistakes.mutation.test.ts');
-  expect(affectedBy(...changed, 'harness/engine/simulator/disk.ts').exercises).toBeUndefined();
+test('each word in the table of folders still finds a test', () => {
+  const words = TESTS_BY_FOLDER.flatMap(([, row]) => row.replace('$1', '').split(' '));
+  expect(words.filter((word) => !tests.some((file) => file.includes(word)))).toEqual([]);
 });
 
-test.for([
-  'harness/dev/editor/bind.ts',
-  'harness/updater/create.js',
-  'harness/updater/pack.js',
-  '.github/new-exercise/README.md',
-])('any test may depend on %s', (file) => {
-  expect(affectedBy(file).unplaced).toEqual([file]);
+test('the sweeps only judge the changed exercises, unless other code has changed, too', () => {
+  const changed = [
+    'solutions/01-lamport-clock/told.json',
+    'exercises/outages/chatgpt/chatgpt.ts',
+    'README.md',
+  ];
+  expect(findAffected(changed).exercises).toEqual(['01-lamport-clock', 'chatgpt']);
+  expect(findAffected([...changed, 'harness/web/page.css']).exercises).toBeUndefined();
 });
 
 const SOME_TESTS: readonly TestFile[] = [
-  { tier: 'quick', file: 'harness/dev/checks/documents.test.ts' },
-  { tier: 'quick', file: 'harness/engine/simulator/disk.test.ts' },
+  { tier: 'content', file: 'harness/dev/checks/documents.test.ts' },
   { tier: 'e2e', file: 'harness/dev/e2e/lab.test.ts' },
+  { tier: 'quick', file: 'harness/engine/simulator/disk.test.ts' },
 ];
-const scopeOf = (...changed: string[]) => scopeOfChanges({ since: 'abc', changed, files: changed });
 
-test('a page that no test names still gets the checks of documents, and the rest is named', () => {
+test('a manual gets the quick tests and those of the content', () => {
   const scope = scopeOf('harness/compat/README.md');
-  expect(chooseTests(SOME_TESTS, scope)).toEqual([SOME_TESTS[0]]);
-  expect(describeLeftOut(SOME_TESTS, scope)).toEqual([
-    'quick tests: 1 of 2 files',
-    'e2e tests: whole commands, servers and sandboxes',
-  ]);
+  expect(chooseTests(SOME_TESTS, scope)).toEqual([SOME_TESTS[0], SOME_TESTS[2]]);
+  expect(describeLeftOut(scope)).toBe('Left out: the slow tests of other folders.');
 });
 
 test.for([
   ['Without git', scopeOfChanges(undefined)],
   ['depend on package.json', scopeOf('README.md', 'package.json')],
-  ['depend on data.csv', scopeOf('data.csv')],
-] as const)('in doubt, all tests run, and a sentence says why: %s', ([why, scope]) => {
-  expect(describeLeftOut(SOME_TESTS, scope)).toEqual([]);
-  expect(scope.why).toContain(why);
+  ['depend on harness/engine/', scopeOf('harness/engine/simulator/disk.ts')],
+] as const)("in doubt, CI's tests run, and a sentence says why: %s", ([why, scope]) => {
+  expect(scope).toEqual({ ...CI, why: expect.stringContaining(why) });
+});
+
+test('CI runs every test file, and only the full size leaves nothing out', () => {
+  expect(chooseTests(SOME_TESTS, CI)).toEqual(SOME_TESTS);
+  expect([QUICK, CI, ALL].filter((scope) => !describeLeftOut(scope))).toEqual([ALL]);
 });
 
 test('without a change, the quick tests run', () => {
@@ -82,7 +78,7 @@ test('without a change, the quick tests run', () => {
 
 test('each file is in exactly one shard, in whatever order a machine lists them, and a shard names the rest', () => {
   const [first, second] = [1, 2].map((nth) => ({ ...ALL, shard: { nth, of: 2 } }));
-  expect(chooseTests(SOME_TESTS, first!)).toEqual([SOME_TESTS[2], SOME_TESTS[1]]);
-  expect(chooseTests(SOME_TESTS.toReversed(), second!)).toEqual([SOME_TESTS[0]]);
-  expect(describeLeftOut(SOME_TESTS, first!)).toEqual(['quick tests: 1 of 2 files']);
+  expect(chooseTests(SOME_TESTS, first!)).toEqual([SOME_TESTS[0], SOME_TESTS[2]]);
+  expect(chooseTests(SOME_TESTS.toReversed(), second!)).toEqual([SOME_TESTS[1]]);
+  expect(describeLeftOut(first!)).toBe('Left out: the test files of 1 other shard.');
 });

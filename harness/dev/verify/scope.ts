@@ -2,7 +2,6 @@
 import { plural } from '../../engine/text/plural.ts';
 import { type Affected, findAffected } from './affected-tests.ts';
 import type { ChangedFiles } from './changed-files.ts';
-import { findDependents } from './dependents.ts';
 import { SLOW_TIERS, type SlowTier } from './tiers.ts';
 
 export interface Scope {
@@ -10,43 +9,62 @@ export interface Scope {
   readonly name: string;
   /** The tiers that run beside the quick one. */
   readonly slowTiers: readonly SlowTier[];
-  /** Narrows all tiers to these tests. The quick checks of the whole repository still run. */
+  /** Whether sweeps only take their fixed sample (see ../checks/sample.ts). */
+  readonly isSample?: boolean;
+  /** Narrows the slow tiers to these tests. */
   readonly affected?: Affected;
   /** Narrows the tests to the `nth` of so many shares (`of`), for machines that run side by side. */
   readonly shard?: { readonly nth: number; readonly of: number } | undefined;
   /** Explains the choice. A command has a line of its own. */
   readonly why?: string;
+  /** What this size doesn't check, after the words "Left out:". */
+  readonly leftOut?: string;
 }
 
 export const ALL: Scope = { name: 'all tests', slowTiers: Object.keys(SLOW_TIERS) as SlowTier[] };
-export const QUICK: Scope = { name: 'the quick tests', slowTiers: [] };
+export const CI: Scope = {
+  ...ALL,
+  name: "the tests of CI's size",
+  isSample: true,
+  leftOut:
+    'all but a fixed sample of the old releases, decks, games and half-written attempts, and of the screens for known mistakes',
+};
+export const QUICK: Scope = {
+  name: 'the quick tests',
+  slowTiers: [],
+  leftOut:
+    'the exercises after the core, known mistakes, documents, slides, web pages, the library, most commands and slow unit tests',
+};
 export const QUICK_WITH_RECORDS: Scope = {
-  ...QUICK,
-  slowTiers: ['mutation'],
-  why: 'The mutation tests run, too, because they record told.json.',
+  name: 'the tests that record counterexamples and pictures',
+  slowTiers: ['content', 'mutation'],
+  leftOut: 'web pages, the library, most commands and slow unit tests',
 };
 
-/** The tests that depend on some changes. Where that's unknown, it's all of them. */
+/** The tests that concern some changes. Where that's unknown, it's those of CI. */
 export function scopeOfChanges(changes: ChangedFiles | undefined): Scope {
   if (changes === undefined)
     return {
-      ...ALL,
+      ...CI,
       why: `Without git and its history, there's no telling what has changed.\n${ONLY_QUICK}`,
     };
-  const { since, changed, files } = changes;
+  const { since, changed } = changes;
   if (changed.length === 0)
     return {
       ...QUICK,
       why: `Nothing has changed since ${since}.\nTo check the last commit: npm run verify -- --changed HEAD~1`,
     };
-  const affected = findAffected(changed, findDependents(files));
+  const affected = findAffected(changed);
   if (affected.unplaced.length > 0)
-    return {
-      ...ALL,
-      why: `There's no telling which tests depend on ${some(affected.unplaced)}.\n${ONLY_QUICK}`,
-    };
-  const why = `Changed since ${since}: ${some(changed)}.`;
-  return { ...ALL, name: 'the tests that depend on the changes', affected, why };
+    return { ...CI, why: `Any test may depend on ${some(affected.unplaced)}.\n${ONLY_QUICK}` };
+  const ids = affected.exercises;
+  return {
+    ...ALL,
+    name: 'the tests that concern the changes',
+    affected,
+    why: `Changed since ${since}: ${some(changed)}.`,
+    leftOut: `the slow tests of other folders${ids ? `, and of other exercises than ${some(ids)}` : ''}`,
+  };
 }
 
 /** A test file, from the root of the checkout. */
@@ -65,29 +83,18 @@ export function chooseTests<File extends TestFile>(all: readonly File[], scope: 
 }
 
 function isInScope({ file, tier }: TestFile, { slowTiers, affected }: Scope): boolean {
-  const isAffected = affected?.tests.has(file) ?? true;
-  if (tier === 'quick') return isAffected || READS_ALL_FILES.test(file);
-  return isAffected && slowTiers.includes(tier);
+  if (tier === 'quick') return true;
+  if (!slowTiers.includes(tier)) return false;
+  // The content tests read all documents and sources, so any change concerns them.
+  return !affected || tier === 'content' || affected.words.some((word) => file.includes(word));
 }
 
-/** A line for each tier that doesn't run whole. */
-export function describeLeftOut(all: readonly TestFile[], scope: Scope): readonly string[] {
-  const chosen = new Set(chooseTests(all, scope));
-  const tiers = (['quick', ...ALL.slowTiers] as const).flatMap((tier) => {
-    const files = all.filter((each) => each.tier === tier);
-    const { length } = files.filter((each) => !chosen.has(each));
-    if (length === 0) return [];
-    return tier === 'quick' || length < files.length
-      ? `${tier} tests: ${length} of ${plural(files.length, 'file')}`
-      : `${tier} tests: ${SLOW_TIERS[tier].what}`;
-  });
-  const ids = scope.affected?.exercises;
-  if (ids === undefined) return tiers;
-  return [
-    ...tiers,
-    `judging the answers and mistakes of other exercises than ${some(ids)}`,
-    'judging answers and mistakes in Chromium',
-  ];
+/** The sentence that says what a run hasn't checked. Undefined if it has checked all that was asked for. */
+export function describeLeftOut({ leftOut, shard }: Scope): string | undefined {
+  const shards =
+    shard && shard.of > 1 && `the test files of ${plural(shard.of - 1, 'other shard')}`;
+  const parts = [shards, leftOut].filter(Boolean);
+  return parts.length === 0 ? undefined : `Left out: ${parts.join(', and ')}.`;
 }
 
 function some(files: readonly string[]): string {
@@ -97,8 +104,3 @@ function some(files: readonly string[]): string {
 
 const ONLY_QUICK = 'For the quick tests alone: npm run verify';
 const MAX_NAMED = 3;
-/**
- * The quick tests in these folders always run, because they read documents, decks and sources without naming them, so
- * their dependencies can't be found.
- */
-const READS_ALL_FILES = /^(harness\/dev\/checks|slides)\//;

@@ -4,10 +4,9 @@ import { relative, sep } from 'node:path';
 import { BaseSequencer, createVitest, type TestModule, type TestSpecification } from 'vitest/node';
 import type { Reporter } from 'vitest/reporters';
 import { type Exercise, isOutage, tourFile } from '../../workspace/exercises/catalog.ts';
-import { findChromium } from '../../workspace/system/find-chromium.ts';
 import { filesOf, read } from './files.ts';
 import { ROOT } from '../../workspace/system/paths.js';
-import { ALL, chooseTests, describeLeftOut, type Scope, type TestFile } from './scope.ts';
+import { ALL, chooseTests, type Scope, type TestFile } from './scope.ts';
 import { TEST_TIMEOUT_MS } from './tiers.ts';
 import type { FileTime } from './times.ts';
 import { watchdog } from './watchdog.ts';
@@ -33,22 +32,23 @@ export interface TestOptions {
 export interface TestRun {
   readonly checks: readonly CheckResult[];
   readonly times: readonly FileTime[];
-  /** A line for each part of the tests that's outside of the scope. */
-  readonly leftOut: readonly string[];
 }
 
 /** Runs the tests of the harness, or those that concern one exercise. `dev/checks/asked.ts` reads what they're asked. */
 export async function runTests(only: Exercise | undefined, options: TestOptions): Promise<TestRun> {
   const { scope } = options;
-  const usesBrowser = scope.slowTiers.includes('browser');
   process.env['KATA_VERIFY'] = '1';
   process.env['KATA_NO_COURSE'] = ROOT;
   if (only !== undefined) process.env['KATA_ONLY'] = only.id;
   if (options.fix) process.env['KATA_UPDATE'] = '1';
-  if (!usesBrowser) process.env['KATA_NO_BROWSER'] = '1';
+  if (scope.isSample) process.env['KATA_SAMPLE'] = '1';
+  else delete process.env['KATA_SAMPLE'];
+  if (!scope.slowTiers.includes('browser')) process.env['KATA_NO_BROWSER'] = '1';
+  // Each thread would load and optimize the harness again, which takes longer than most quick tests.
+  if (scope.slowTiers.length === 0) process.env['VITEST_MAX_WORKERS'] ??= '1';
   const vitest = await createVitest('test', {
     root: ROOT,
-    project: ['quick*', ...ALL.slowTiers],
+    project: ['quick*', ...scope.slowTiers],
     watch: false,
     // A sweep has no tests if none of its exercises is asked for.
     passWithNoTests: (only ?? scope.affected?.exercises) !== undefined,
@@ -67,14 +67,13 @@ export async function runTests(only: Exercise | undefined, options: TestOptions)
   await vitest.standalone();
   const ids = scope.affected?.exercises?.join('/');
   if (ids)
-    for (const tier of scope.slowTiers)
+    for (const tier of scope.slowTiers.filter((each) => each !== 'content'))
       vitest.getProjectByName(tier).config.env = { KATA_ONLY: ids };
   const all = await vitest.globTestSpecifications(only ? checksOf(only) : []);
   const files = all.map((specification) => ({ ...testFileOf(specification), specification }));
   const chosen = chooseTests(files, scope).map(({ specification }) => specification);
   const { unhandledErrors, testModules } = await vitest.runTestSpecifications(chosen);
   await vitest.close();
-  if (usesBrowser && findChromium() === undefined) process.stdout.write(NO_BROWSER);
   const checks = testModules.flatMap((module) => checksIn(module, only === undefined));
   return {
     checks: [
@@ -83,7 +82,6 @@ export async function runTests(only: Exercise | undefined, options: TestOptions)
       ...failure('an error that no test caught', unhandledErrors as readonly TestError[], true),
     ],
     times: testModules.map(timeOf),
-    leftOut: describeLeftOut(files, scope),
   };
 }
 
@@ -110,7 +108,7 @@ function checksOf(exercise: Exercise): string[] {
   const always = checks('documents layers');
   if (isOutage(exercise)) return [...always, ...checks('outages')];
   const own = checks(
-    'agendas also-right briefs decks game marks mistakes openings replay solutions steps',
+    'agendas also-right briefs decks designs game marks mistakes openings replay solutions steps',
   );
   const deck = read(filesOf(exercise).deck) === '' ? [] : ['slides/player/decks.', 'slides/scenes'];
   const tour = tourFile(exercise) === undefined ? [] : checks('good-runs tours take-over');
@@ -118,7 +116,8 @@ function checksOf(exercise: Exercise): string[] {
     ...always,
     ...own,
     ...tour,
-    ...checks('doing-nothing openings'),
+    ...checks('doing-nothing switches'),
+    'harness/dev/verify/core-solutions.',
     'slides/pictures',
     ...deck,
   ];
@@ -196,6 +195,4 @@ class SlowFirst extends BaseSequencer {
 }
 
 /** Projects, the slowest last. A thread is only used again for the next file of the same project. */
-const SLOW = ['quick-checks', 'quick-isolated', 'search', 'e2e', 'browser', 'mutation'];
-const NO_BROWSER =
-  'Skipped the tests that need a browser, because there is none here.\nNext: sudo apt-get install chromium, or put the path of yours into KATA_CHROMIUM\n\n';
+const SLOW = ['quick-isolated', ...ALL.slowTiers.toReversed()];

@@ -1,27 +1,14 @@
-/** The kata's own tests, sorted by cost. A test file is quick, unless a pattern here matches it. */
+/**
+ * The kinds of tests that a plain `npm run verify` leaves out, with their files. A file belongs to the first tier that
+ * matches it, and is a quick test if none does. The slowest tier comes first.
+ */
 export const SLOW_TIERS = {
-  mutation: {
-    what: 'every known mistake is caught, and every right answer passes',
-    files: ['harness/**/*.mutation.test.ts'],
-  },
-  search: {
-    what: 'long fuzzing, model checking and sweeps over all exercises',
-    files: [
-      'harness/library/{library,page,plan,report,storms,aimed-storms,single-faults,connection-faults,http/faults,http/broken-bodies}.test.ts',
-      'harness/engine/model-checker/explore.test.ts',
-      'harness/apps/**/{digest,hand-ins,members}.test.ts',
-      'harness/dev/bench/**/*.test.ts',
-      'harness/dev/checks/{steps,vacuity}.test.ts',
-    ],
-  },
-  e2e: {
-    what: 'whole commands, servers and sandboxes',
-    files: ['harness/**/*.e2e.test.ts', 'harness/dev/e2e/*.test.ts'],
-  },
-  browser: {
-    what: 'the pages and the slides in Chromium',
-    files: ['{harness,slides}/**/*.browser.test.ts'],
-  },
+  mutation: ['harness/**/*.mutation.test.ts'],
+  browser: ['{harness,slides}/**/*.browser.test.ts'],
+  e2e: ['harness/**/*.e2e.test.ts', 'harness/dev/e2e/*.test.ts'],
+  library: ['harness/library/**/*.test.ts'],
+  slow: ['harness/**/*.slow.test.ts', 'harness/dev/bench/**/*.test.ts'],
+  content: ['harness/dev/checks/*.test.ts', 'slides/**/*.test.ts'],
 } as const;
 
 export type SlowTier = keyof typeof SLOW_TIERS;

@@ -31,11 +31,11 @@ export async function runTools(only: Exercise | undefined): Promise<readonly Che
 }
 
 /**
- * Runs tsc with a single checker, because several would repeat each other's work, and the tests need the other cores.
+ * Runs tsc on a single thread, because several would repeat each other's work, and the tests need the other cores.
  */
 function checkTypes(name: string, project: string, cache: string): Promise<CheckResult> {
   const incremental = ['--incremental', '--tsBuildInfoFile', `.kata/${cache}.json`];
-  return run(name, TSC, ['-p', project, '--checkers', '1', ...incremental]);
+  return run(name, TSC, ['-p', project, '--singleThreaded', ...incremental]);
 }
 
 export async function formatFiles(only: Exercise | undefined): Promise<void> {

@@ -10,6 +10,7 @@ import { type Exercise, findExercise } from '../../workspace/exercises/catalog.t
 import { OUR_OUTAGES } from '../../workspace/exercises/curriculum.ts';
 import type { GamePosition } from '../game/position.ts';
 import type { GameBoard } from './game-board.ts';
+import { sampleById } from '../../dev/checks/sample.ts';
 
 /** The boxes that a game's screen has for its board at 1366×768 and at 390×750. */
 const LAPTOP = { playing: 'width: 950px; height: 530px', won: 'width: 810px; height: 370px' };
@@ -80,13 +81,14 @@ describe.skipIf(lacksChromium)(`the board${ifSkipped}`, () => {
   }
 
   test("has a button for each move and room for everything, on the way to each rule's win", async () => {
-    for (const exercise of ourExercises)
+    for (const exercise of sampleById(ourExercises, '05 06'))
       for (const game of await gamesOf(exercise))
         for (const screen of [LAPTOP, PHONE]) await expectTidy(game, screen);
   });
 
   test('has a button for each move and room for everything, on the way to each outage', async () => {
-    for (const outage of askedOutages.filter(({ id }) => OUR_OUTAGES.includes(id))) {
+    const outages = askedOutages.filter(({ id }) => OUR_OUTAGES.includes(id));
+    for (const outage of sampleById(outages, 'chatgpt kafka')) {
       const game = await winOutage(outage);
       for (const screen of [LAPTOP, PHONE_IN_OUTAGE]) await expectTidy(game, screen);
     }

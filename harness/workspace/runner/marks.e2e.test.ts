@@ -1,15 +1,12 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { findExercise } from '../exercises/catalog.ts';
 import { findMistake, knownMistakes } from '../exercises/known-mistakes.ts';
 import { save } from '../system/save.ts';
 import { makeTemporaryFolder } from '../system/temporary-folder.ts';
 import { withMistake } from './run-mistake.ts';
 import { type ExerciseResult, run } from './run.ts';
-
-// These tests are about the workers, so no verdict may come from the store.
-vi.stubEnv('KATA_VERDICTS', 'off');
 
 async function judged(number: string, code: string, only?: string): Promise<ExerciseResult> {
   const [exercise, from] = [findExercise(number), makeTemporaryFolder()];

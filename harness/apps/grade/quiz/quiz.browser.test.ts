@@ -10,6 +10,7 @@ import { rightAnswers } from '../../../workspace/exercises/right-answers.ts';
 import { save } from '../../../workspace/system/save.ts';
 import { makeTemporaryFolder } from '../../../workspace/system/temporary-folder.ts';
 import { pagesIn } from '../../slides/slides-pdf.ts';
+import { sampleOf } from '../../../dev/checks/sample.ts';
 
 describe.skipIf(lacksChromium)('the sheets, printed by Chromium', () => {
   let browser: Browser;
@@ -18,11 +19,11 @@ describe.skipIf(lacksChromium)('the sheets, printed by Chromium', () => {
   });
   afterAll(() => browser.close());
 
-  test.for(['02', '05', '06'])(
+  test.for(sampleOf(['02', '05', '06'], (number) => number === '02'))(
     'each right answer to %s gets three questions about itself, on two pages',
     async (number) => {
       const exercise = findExercise(number);
-      const answers = await rightAnswers(exercise);
+      const answers = sampleOf(await rightAnswers(exercise), (_, nth) => nth < 2);
       const home = makeTemporaryFolder();
       const [handIns, quiz] = [join(home, 'class'), join(home, 'quiz')];
       for (const [nth, { code }] of answers.entries())

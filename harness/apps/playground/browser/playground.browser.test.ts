@@ -20,6 +20,8 @@ import { IN_PAGE } from '../../../../slides/player/in-page.ts';
 import { questions } from './questions.ts';
 import { save } from '../../../workspace/system/save.ts';
 import { makeTemporaryFolder } from '../../../workspace/system/temporary-folder.ts';
+import { sampleOf } from '../../../dev/checks/sample.ts';
+import { sumFileSizes } from '../../../dev/e2e/folder-size.ts';
 
 const folder = makeTemporaryFolder('kata playground ');
 const clock = findExercise('01');
@@ -41,6 +43,10 @@ beforeAll(async () => {
   copy(dirname(built), dirname(file));
   save(join(dirname(file), 'playground-types.js'), `kataTypes = '${IDLE_SERVICE}'`);
   save(eraser, '<script>localStorage.clear()</script>');
+});
+
+test('all pages together have less than 5.7 MB', () => {
+  expect(sumFileSizes(dirname(built))).toBeLessThan(5_700_000);
 });
 
 test('the page has less than 1.4 MB when a server compresses it', () => {
@@ -430,10 +436,15 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
     expect(second).toBeGreaterThan(first);
   });
 
-  describe.each([
-    ['a laptop', { width: 1366, height: 768 }, 'light'],
-    ['a telephone', { width: 390, height: 750 }, 'dark'],
-  ] as const)('on %s, axe-core finds nothing serious', (_, size, colorScheme) => {
+  describe.each(
+    sampleOf(
+      [
+        ['a laptop', { width: 1366, height: 768 }, 'light'],
+        ['a telephone', { width: 390, height: 750 }, 'dark'],
+      ] as const,
+      (_, nth) => nth === 0,
+    ),
+  )('on %s, axe-core finds nothing serious', (_, size, colorScheme) => {
     let tab: Page;
     beforeAll(async () => {
       tab = await browser.newPage({ viewport: size, colorScheme, reducedMotion: 'reduce' });
@@ -849,12 +860,15 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
   const outageLinks = RELEASES.flatMap(({ commit, lacks }) =>
     lacks?.includes('links') ? [] : storedBy(commit, 'outageLinks').map((link) => [commit, link]),
   );
-  test.each(outageLinks)('a link of release %s causes its outage: %#', async (_, link) => {
-    const tab = await emptyTab();
-    await tab.goto(`${pathToFileURL(file).href}${link}`);
-    await tab.getByText("That's the outage").waitFor();
-    expect(await tab.textContent('#linked')).not.toContain('left');
-  });
+  test.each(sampleOf(outageLinks, (_, nth) => nth === 0 || nth === outageLinks.length - 1))(
+    'a link of release %s causes its outage: %#',
+    async (_, link) => {
+      const tab = await emptyTab();
+      await tab.goto(`${pathToFileURL(file).href}${link}`);
+      await tab.getByText("That's the outage").waitFor();
+      expect(await tab.textContent('#linked')).not.toContain('left');
+    },
+  );
 
   test('a link whose number now means another exercise opens the one that its code is for', async () => {
     const link = await encodeLink({ tests: 'older', code: solutionOf(clock) });
@@ -945,7 +959,7 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
     await tab.getByText(replyTo('01', '4')).waitFor();
   });
 
-  test.each(['02', '05', '06'])(
+  test.each(sampleOf(['02', '05', '06'], (number) => number === '06'))(
     'the end of the core offers 12, and %s from a blank class, which has no steps and keeps the draft',
     async (number) => {
       const { id, title } = findExercise(number);

@@ -11,6 +11,7 @@ import { findExercise } from '../../../workspace/exercises/catalog.ts';
 import { save } from '../../../workspace/system/save.ts';
 import { makeTemporaryFolder } from '../../../workspace/system/temporary-folder.ts';
 import { buildPageOf } from '../playground-build.ts';
+import { sampleOf } from '../../../dev/checks/sample.ts';
 
 /** The beginnings of the moves that break Raft's first rule, "Vote only once". */
 const WINNING_MOVES = ['s1: election', 's2: election', 's1 → s2', 's2 → s1', 's2 → s3', 's3 → s2'];
@@ -150,10 +151,15 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
     expect(problems).toEqual([]);
   });
 
-  describe.each([
-    ['a laptop', { width: 1366, height: 768 }, 'light'],
-    ['a telephone', { width: 390, height: 750 }, 'dark'],
-  ] as const)('on %s', (_, viewport, colorScheme) => {
+  describe.each(
+    sampleOf(
+      [
+        ['a laptop', { width: 1366, height: 768 }, 'light'],
+        ['a telephone', { width: 390, height: 750 }, 'dark'],
+      ] as const,
+      (_, nth) => nth === 1,
+    ),
+  )('on %s', (_, viewport, colorScheme) => {
     test("a step's address shows its text and its place in the editor", async () => {
       await newPage({ viewport });
       await visit('#06/build/2');

@@ -10,6 +10,7 @@ import { watched, type Watched } from '../../../dev/e2e/watched-page.ts';
 import { findExercise } from '../../../workspace/exercises/catalog.ts';
 import { makeTemporaryFolder } from '../../../workspace/system/temporary-folder.ts';
 import { buildPageOf } from '../playground-build.ts';
+import { sampleOf } from '../../../dev/checks/sample.ts';
 
 describe.skipIf(lacksChromium)(`types in Chromium${ifSkipped}`, () => {
   const file = join(makeTemporaryFolder(), 'page.html');
@@ -68,10 +69,15 @@ describe.skipIf(lacksChromium)(`types in Chromium${ifSkipped}`, () => {
     afterAll(() => page.setViewportSize({ width: 1280, height: 720 }));
 
     // The narrow page comes first, because only the wide one puts the focus back on the `todo` by itself.
-    test.each([
-      { width: 390, height: 750 },
-      { width: 1366, height: 768 },
-    ])('a typo is found and mended by keyboard, at a width of $width', async (viewport) => {
+    test.each(
+      sampleOf(
+        [
+          { width: 390, height: 750 },
+          { width: 1366, height: 768 },
+        ],
+        (_, nth) => nth === 0,
+      ),
+    )('a typo is found and mended by keyboard, at a width of $width', async (viewport) => {
       await page.setViewportSize(viewport);
       const { keyboard } = page;
       await begin();

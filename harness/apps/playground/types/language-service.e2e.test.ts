@@ -11,6 +11,7 @@ import { ROOT } from '../../../workspace/system/paths.js';
 import { makeTemporaryFolder } from '../../../workspace/system/temporary-folder.ts';
 import { createLanguageService, type Project } from './language-service.ts';
 import { collectProject } from './project.ts';
+import { sampleById } from '../../../dev/checks/sample.ts';
 
 const json = JSON.stringify(collectProject().project);
 const project = JSON.parse(json) as Project;
@@ -30,10 +31,13 @@ test("the project has no solution, and doesn't name the checkout's folder", () =
   expect(json).not.toContain(`"${ROOT.slice(0, -1)}`);
 });
 
-test.each(exercises())('stub, blank class and solution of $id have no error', (exercise) => {
-  for (const code of [unwrittenStub(exercise), blankOf(exercise) ?? '', solutionOf(exercise)])
-    expect(service.errors(code)).toEqual([]);
-});
+test.each(sampleById(exercises(), '00 06 15 22'))(
+  'stub, blank class and solution of $id have no error',
+  (exercise) => {
+    for (const code of [unwrittenStub(exercise), blankOf(exercise) ?? '', solutionOf(exercise)])
+      expect(service.errors(code)).toEqual([]);
+  },
+);
 
 test('no outage has an error', () => {
   expect(outages().flatMap((outage) => service.errors(unwrittenStub(outage)))).toEqual([]);

@@ -17,9 +17,7 @@ test.for([
   'in %s, %s of version 0.10.0 only counts as work once it is edited',
   ([number, file], { skip }) => {
     const exercise = findExercise(number);
-    const stub =
-      gitKnows(ROOT, 'show', `13d6579e:${exercise.folder}/${file}`) ??
-      skip('This copy of the repository lacks the history.');
+    const stub = gitKnows(ROOT, 'show', `13d6579e:${exercise.folder}/${file}`) ?? skip();
     const isUntouched = (code: string) => {
       const path = join(makeTemporaryFolder(), exercise.file);
       save(path, code);

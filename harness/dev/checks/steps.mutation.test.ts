@@ -8,6 +8,8 @@ import { checkpointsIn } from './checkpoints.ts';
 import { guaranteesOf } from './guarantees-of.ts';
 import { unwrittenFrom } from './marked.ts';
 import { judgeOnce } from './judge-once.ts';
+import { sampleOf } from './sample.ts';
+import { isCore } from '../../workspace/exercises/curriculum.ts';
 
 // People write the steps in order, and wait for the ticks that the brief has announced.
 
@@ -56,7 +58,7 @@ async function guaranteesAfter(step: number, exercise: Exercise, drafts: readonl
   return guaranteesOf(exercise, exercise.solution, code);
 }
 
-for (const exercise of askedExercises) {
+for (const exercise of sampleOf(askedExercises, isCore)) {
   const lastOf = (steps: string) => Number(/\d+$/.exec(steps)?.[0] ?? Infinity);
   const early = guaranteeTable(exercise).filter(
     ({ steps }) => lastOf(steps) < exercise.steps.length,
@@ -75,7 +77,7 @@ for (const exercise of askedExercises) {
 }
 
 // An instructor's own brief may be worded in any way, so only ours are read.
-for (const exercise of ourExercises) {
+for (const exercise of sampleOf(ourExercises, isCore)) {
   const solution = readFileSync(exercise.solution, 'utf8');
   const drafts = [ADDED_LATER, OBVIOUS].flatMap((table) => table[exercise.id] ?? []);
 
