@@ -64,10 +64,16 @@ export const command = new Command()
         // Without its two dashes, npm makes the commit look like an exercise.
         `npm run verify -- --changed${query && fitting(query).length === 0 ? ` ${query}` : ''}`,
       );
+    // 'ci' would find the exercise on fencing.
+    if (query === 'ci' || query === 'full')
+      throw new UserError(
+        `'${query}' is an option, so it needs dashes.`,
+        `npm run verify -- --${query}`,
+      );
     const rival = (['full', 'changed', 'fix'] as const).find((name) => options[name]);
     if (options.ci && (query || rival))
       throw new UserError(
-        `--ci always runs the same tests, so it goes without ${query ? 'an exercise' : `--${rival}`}.`,
+        `Choose either --ci or ${query ? 'an exercise' : `--${rival}`}, because --ci always runs the same tests.`,
         query ? `npm run verify ${query}` : 'npm run verify -- --ci',
       );
     const only = query === undefined ? undefined : folderOf(query);
@@ -152,11 +158,12 @@ async function verify(
   if (slowest > 0) printLine(describeTimes(tests.times, slowest).join('\n'));
   // The tests of one exercise only need a browser, for its deck.
   const absent = isQuick ? [] : await findMissingPrograms(only && ['Chromium']);
-  if (absent.length > 0) list('Tests that need one of these were skipped. To get it:', absent);
+  if (absent.length > 0)
+    list('These are missing here, so any test that needs one was skipped:', absent);
   const leftOut = describeLeftOut(options.scope);
   if (leftOut)
     printLine(
-      `${wrap(leftOut, 80).join('\n')}\nTo run more: npm run verify -- ${isQuick ? '--ci' : '--full'}`,
+      `${wrap(leftOut, 80).join('\n')}\nTo run more: npm run verify -- ${isQuick || options.scope.affected ? '--ci' : '--full'}`,
     );
   return checks.concat(tools, tests.checks);
 }

@@ -1,11 +1,11 @@
 import { applyMistake } from '../../engine/guarantee/under-test/mistakes.ts';
 import { findExercise } from '../../workspace/exercises/catalog.ts';
-import { stubInGit } from '../../workspace/exercises/stub-in-git.ts';
+import { unwrittenStub } from '../../workspace/exercises/stub-in-git.ts';
 
 /** For tests: a Paxos with its own names and helpers. Its one bug is a reversed sort, in a helper of step 4. */
 export function ownPaxos(): string {
   const bodies = BODIES.values();
-  const stub = stubInGit(findExercise('05'), '').replaceAll('\r\n', '\n');
+  const stub = unwrittenStub(findExercise('05')).replaceAll('\r\n', '\n');
   const code = stub.replaceAll(/todo\('\d'.*/g, () => bodies.next().value ?? '');
   const [acceptor, proposer] = ['Acceptor', 'Proposer'].map(
     (name) => `class ${name} extends Process<Message> {\n`,

@@ -50,16 +50,15 @@ test.each(['harness', 'harness/web'])('tsc -p %s accepts none of it', (project) 
 // Both packages have a `tsc`. A fresh install links that of TypeScript 7, and one that only adds or upgrades
 // TypeScript 6 links that of 6. `npm run verify` calls 7 by its path.
 // CI leaves this out, because it has checked the same files with 7, in a sixth of the time.
-if (!isSample)
-  test('`npx tsc -p harness` also passes where npm has linked TypeScript 6', () => {
-    // TypeScript 6 takes a minute or two for everything, so a later run only checks what has changed.
-    const incremental = ['--incremental', '--tsBuildInfoFile', '.kata/types-6.json'];
-    const tsc = ['node_modules/typescript-service/bin/tsc', '-p', 'harness', ...incremental];
-    expect(spawnSync(process.execPath, tsc, { cwd: ROOT, encoding: 'utf8' })).toMatchObject({
-      stdout: '',
-      status: 0,
-    });
+test.skipIf(isSample)('`npx tsc -p harness` also passes where npm has linked TypeScript 6', () => {
+  // TypeScript 6 takes a minute or two for everything, so a later run only checks what has changed.
+  const incremental = ['--incremental', '--tsBuildInfoFile', '.kata/types-6.json'];
+  const tsc = ['node_modules/typescript-service/bin/tsc', '-p', 'harness', ...incremental];
+  expect(spawnSync(process.execPath, tsc, { cwd: ROOT, encoding: 'utf8' })).toMatchObject({
+    stdout: '',
+    status: 0,
   });
+});
 
 test("an attempt isn't told to write override, which would hide a collision of names", async () => {
   const file = join(folder, 'helper.ts');

@@ -166,7 +166,7 @@ test("--require-programs fails for what's missing, and says how to get it", () =
   const missing = { KATA_CHROMIUM: 'nowhere', REDIS_SERVER: 'nowhere' };
   const { said, exitCode } = checkout.spawned(['verify', '--ci', '--require-programs'], missing);
   expect(said).toMatch(
-    /Chromium: .*install chromium.* Redis: .* git's history: .* 0 passed, 1 failed/,
+    /Chromium: .*KATA_CHROMIUM.* Redis: .* git's history: .* 0 passed, 1 failed/,
   );
   expect(exitCode).toBe(1);
 });
@@ -174,7 +174,8 @@ test("--require-programs fails for what's missing, and says how to get it", () =
 test.each([
   ['--changed --full', 'without --full. Next: npm run verify -- --changed'],
   ['main --changed', 'Next: npm run verify -- --changed main'],
-  ['--ci --fix', 'without --fix. Next: npm run verify -- --ci'],
+  ['--ci --fix', 'Choose either --ci or --fix'],
+  ['ci', 'Next: npm run verify -- --ci'],
   ['--slowest many', 'Next: npm run verify -- --slowest 30'],
 ])('%s gets a sentence and the next command', (line, said) => {
   expect(checkout.spawned(['verify', ...line.split(' ')])).toMatchObject({

@@ -9,9 +9,12 @@ import { hasAllReleases, hasEtcdctl, hasRedis, hasTmux } from './installed.ts';
 
 /** For each program: what finds it, and how to get it. */
 const NEEDED = {
-  Chromium: [findChromium, `${install('chromium')}, or set KATA_CHROMIUM`],
-  PostgreSQL: [findPrograms, install('postgresql')],
-  Redis: [hasRedis, install('redis-server', 'redis')],
+  Chromium: [
+    findChromium,
+    correct('KATA_CHROMIUM') ?? `${install('chromium')}, or set KATA_CHROMIUM`,
+  ],
+  PostgreSQL: [findPrograms, correct('PG_BIN') ?? install('postgresql')],
+  Redis: [hasRedis, correct('REDIS_SERVER') ?? install('redis-server', 'redis')],
   tmux: [hasTmux, install('tmux')],
   etcd: [() => etcdVersion() && hasEtcdctl(), install('etcd-server etcd-client', 'etcd')],
   bubblewrap: [
@@ -34,6 +37,11 @@ export async function findMissingPrograms(
     if (!(await find())) lines.push(`${name}: ${how}`);
   }
   return lines;
+}
+
+/** The advice if a variable is set that overrules the search for a program. */
+function correct(variable: string): string | undefined {
+  return process.env[variable] ? `correct the variable ${variable}, or unset it` : undefined;
 }
 
 function install(debian: string, homebrew = debian): string {

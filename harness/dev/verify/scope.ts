@@ -24,10 +24,10 @@ export interface Scope {
 export const ALL: Scope = { name: 'all tests', slowTiers: Object.keys(SLOW_TIERS) as SlowTier[] };
 export const CI: Scope = {
   ...ALL,
-  name: "the tests of CI's size",
+  name: "CI's tests",
   isSample: true,
   leftOut:
-    'all but a fixed sample of the old releases, decks, games and half-written attempts, and of the screens for known mistakes',
+    'most of the old releases, decks, games and half-written attempts. A fixed sample of them has run',
 };
 export const QUICK: Scope = {
   name: 'the quick tests',
