@@ -470,7 +470,7 @@ describe("a handler that depends on something the world can't see", () => {
     expect((broken as RuleBroken).message).toMatch(
       /^ben first noted “ping \d”, and then noted “ping \d”, in the same step with the same fields/,
     );
-    expect((broken as RuleBroken).where).toMatch(/explore\.test\.ts:\d+:\d+$/);
+    expect((broken as RuleBroken).where).toMatch(/explore\.slow\.test\.ts:\d+:\d+$/);
   });
 
   test('into a field', () => {
@@ -486,7 +486,7 @@ describe("a handler that depends on something the world can't see", () => {
     expect((broken as RuleBroken).message).toMatch(
       /^ben\.count came out first as \d+, and then as/,
     );
-    expect((broken as RuleBroken).where).toMatch(/explore\.test\.ts:\d+:\d+$/);
+    expect((broken as RuleBroken).where).toMatch(/explore\.slow\.test\.ts:\d+:\d+$/);
   });
 
   test('on a largest number seen anywhere', () => {
