@@ -41,6 +41,14 @@ export interface KeptRun {
   readonly startsUpSlowly?: boolean;
   /** With it, the processes may change the schema, so a statement with an unknown name is no mistake in itself. */
   readonly changesSchema?: boolean;
+  /** Without it, even a short partition breaks a connection, as up to version 0.11.0. */
+  readonly retransmits?: boolean;
+  /** Without it, `fetch` opens a connection for each request, as up to version 0.11.0. */
+  readonly reusesConnections?: boolean;
+  /** With it, the seed splits and joins a connection's chunks. A run only has it if its failure depends on that. */
+  readonly variesChunks?: boolean;
+  /** Without it, Redis's `SCAN` and its relatives return everything at once, as up to version 0.11.0. */
+  readonly pagesScans?: boolean;
   /** Before version 0.11.0, this marked the first run of a search, which lasts until each timer has run out. */
   readonly awaitsTimers?: boolean;
   /** A steered run has these, in place of calls and faults. */

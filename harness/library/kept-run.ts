@@ -68,7 +68,14 @@ const STORM_TACTICS = ['simultaneous run', 'single fault', 'aimed storm', 'quoru
 /** The parts of the simulation that not every run has, for example because it was kept before they existed. */
 export type SimulationFeatures = Pick<
   KeptRun,
-  'splitsResponses' | 'preciseSql' | 'startsUpSlowly' | 'changesSchema'
+  | 'splitsResponses'
+  | 'preciseSql'
+  | 'startsUpSlowly'
+  | 'changesSchema'
+  | 'retransmits'
+  | 'reusesConnections'
+  | 'variesChunks'
+  | 'pagesScans'
 >;
 
 /** Which optional parts of the simulation to use: in a replay those that the saved run names. */
@@ -76,7 +83,15 @@ export function featuresFor({ faults = [] }: AnySystem, replay?: KeptRun): Simul
   if (replay !== undefined) return replay ?? {};
   // Tests without this fault were written for a database that only refuses connections while it's down.
   const startsUpSlowly = faults.includes('database-restart');
-  return { splitsResponses: true, preciseSql: true, startsUpSlowly };
+  return {
+    splitsResponses: true,
+    preciseSql: true,
+    startsUpSlowly,
+    retransmits: true,
+    reusesConnections: true,
+    variesChunks: true,
+    pagesScans: true,
+  };
 }
 
 function serializeCall({ argument: given, ...call }: MethodCall): KeptCall {

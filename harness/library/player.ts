@@ -60,6 +60,7 @@ export class Player {
     const { splitsResponses = false, startsUpSlowly } = this.#features;
     return {
       splitsResponses,
+      ...TcpNetwork.current?.usedFeatures,
       ...(DatabaseSessions.current?.usesPreciseSql && { preciseSql: true }),
       ...(startsUpSlowly && { startsUpSlowly }),
       ...(this.#unknownNames.areExpected && { changesSchema: true }),
@@ -113,7 +114,7 @@ export class Player {
     };
     const awaits = this.#awaits;
     awaits.origins = origins;
-    const network = new TcpNetwork();
+    const network = new TcpNetwork(this.#features);
     TcpNetwork.current = network;
     const connections = new Connections(network, this.#features.splitsResponses === true);
     Connections.current = connections;

@@ -3,6 +3,7 @@
 import type { Machine } from '../../engine/simulator/machine.ts';
 import { running } from '../../engine/simulator/running.ts';
 import type { Simulation } from '../../engine/simulator/simulation.ts';
+import type { SimulationFeatures } from '../kept-run.ts';
 import type { ServiceMessage } from '../service.ts';
 import { StepEnd } from '../step-end.ts';
 import { Transport } from '../transport.ts';
@@ -39,6 +40,20 @@ export class TcpNetwork extends Transport<Segment> implements Wire {
   #nextPort = FIRST_FREE_PORT;
   /** What `at` was asked for while the processes started, when the simulation wasn't known yet. */
   readonly #early: [atMs: number, act: () => void][] = [];
+
+  /** The optional features that have made a difference in this run, so that its replay needs them. */
+  readonly usedFeatures: { -readonly [Name in keyof SimulationFeatures]?: true } = {};
+  readonly #features: SimulationFeatures;
+
+  constructor(features: SimulationFeatures) {
+    super();
+    this.#features = features;
+  }
+
+  /** Whether this run has an optional feature. Ask where it makes a difference, because that saves it with the run. */
+  uses(feature: keyof SimulationFeatures): boolean {
+    return this.#features[feature] === true && (this.usedFeatures[feature] = true);
+  }
 
   /** The current network while a process of `fuzz` is running, and otherwise undefined. */
   static get active(): TcpNetwork | undefined {
