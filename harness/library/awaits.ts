@@ -2,7 +2,7 @@
 // process that made it, and make that process the running one while the promise's callbacks run. After an event that
 // involved a promise, `Player` calls `drain` to run all pending callbacks, and then `endSteps` to report their
 // failures.
-import { AsyncResource, createHook, type HookCallbacks } from 'node:async_hooks';
+import { type AsyncResource, createHook, type HookCallbacks } from 'node:async_hooks';
 import { promiseHooks } from 'node:v8';
 import { isBug } from '../engine/guarantee/system/bugs.ts';
 import type { Machine } from '../engine/simulator/machine.ts';
@@ -16,6 +16,7 @@ import { emitUnhandledRejection } from './stand-ins/process.ts';
 import { ticks } from './stand-ins/stand-ins.ts';
 import { ForeignPromises } from './foreign-promises.ts';
 import { unhandledRejection, unheardErrorEvent } from './unhandled-rejection.ts';
+import { abandonPromise, isAbandonedWorkRunning } from './barrier/abandoned-work.ts';
 
 /** The process that has made a promise. It's stored on the promise itself. */
 interface PromiseOwner {
@@ -81,14 +82,14 @@ export class Awaits {
       init: (_id, type, _trigger, resource) => {
         if (type === 'PROMISE' || !isProcessRunning()) return;
         if (type === 'Microtask') this.#adoptMicrotask(resource as AsyncResource);
-        // A package's own resource only carries a context.
-        else if (!(resource instanceof AsyncResource)) checkResource(type);
+        else checkResource(type, resource);
       },
     } as HookCallbacks).enable();
     return () => {
       this.isOver = true;
       stop();
       resources.disable();
+      for (const promise of this.#unsettled) abandonPromise(promise);
       this.#foreignPromises.end();
     };
   }
@@ -139,7 +140,7 @@ export class Awaits {
   /** Discards the promises that a finished run has left, so that they can't affect the next run or report errors. */
   async abandon(): Promise<void> {
     if (this.isPending) await this.drain(undefined, 0);
-    for (const promise of this.#unsettled) promise.catch(() => {});
+    for (const promise of this.#unsettled) abandonPromise(promise, this);
     this.#unsettled.clear();
     this.#resumed.clear();
   }
@@ -242,7 +243,7 @@ export class Awaits {
 }
 
 function isProcessRunning(): boolean {
-  return running.handler !== '';
+  return running.handler !== '' && !isAbandonedWorkRunning();
 }
 
 /**

@@ -8,6 +8,7 @@ export type { FaultName, System } from '../engine/guarantee/system.ts';
 export { fuzz } from './fuzz.ts';
 export type { FuzzOptions, KeptRun } from './fuzz-options.ts';
 export { messagesIn, notesIn } from '../engine/guarantee/system/observations.ts';
+export { allowRealConnection } from './barrier/barrier.ts';
 export { isolate } from './isolate.ts';
 export { modelCheck, type ModelCheckOptions } from './model-check.ts';
 export { linearizable } from '../engine/linearizability/linearizability.ts';

@@ -65,35 +65,6 @@ export function tacticOf({ tactic, turns, awaitsTimers, isStorm, faults }: KeptR
 
 const STORM_TACTICS = ['simultaneous run', 'single fault', 'aimed storm', 'quorum storm'] as const;
 
-/** The parts of the simulation that not every run has, for example because it was kept before they existed. */
-export type SimulationFeatures = Pick<
-  KeptRun,
-  | 'splitsResponses'
-  | 'preciseSql'
-  | 'startsUpSlowly'
-  | 'changesSchema'
-  | 'retransmits'
-  | 'reusesConnections'
-  | 'variesChunks'
-  | 'pagesScans'
->;
-
-/** Which optional parts of the simulation to use: in a replay those that the saved run names. */
-export function featuresFor({ faults = [] }: AnySystem, replay?: KeptRun): SimulationFeatures {
-  if (replay !== undefined) return replay ?? {};
-  // Tests without this fault were written for a database that only refuses connections while it's down.
-  const startsUpSlowly = faults.includes('database-restart');
-  return {
-    splitsResponses: true,
-    preciseSql: true,
-    startsUpSlowly,
-    retransmits: true,
-    reusesConnections: true,
-    variesChunks: true,
-    pagesScans: true,
-  };
-}
-
 function serializeCall({ argument: given, ...call }: MethodCall): KeptCall {
   const argument = thawed(given);
   if (argument === undefined) return call;

@@ -28,8 +28,9 @@ import { CONNECTION_FAULTS, explainNeedsFuzz } from '../engine/simulator/connect
 import { count } from '../engine/simulator/show.ts';
 import { checkCounts } from '../engine/fuzzing/check-counts.ts';
 import { savePicture } from './picture.ts';
-import { printPass, runExclusively } from './test-lifecycle.ts';
+import { warnOfEmptyResults, runExclusively } from './test-lifecycle.ts';
 import { Progress } from './progress.ts';
+import { abandonPromise } from './barrier/abandoned-work.ts';
 
 export interface ModelCheckOptions {
   /** How often each kind of fault may happen in one run. Default: 1. */
@@ -102,11 +103,14 @@ export function modelCheck<P extends Makers, C extends Makers = {}>(
         },
       },
     };
-    cleanUp(refusePromises());
+    const stopRefusing = refusePromises();
+    cleanUp(stopRefusing);
     const outcome = runCheck({
       kind: 'explored',
       explorations: () => [model as never],
     });
+    // The clean-up would only come after the code behind a handler's `await`.
+    stopRefusing();
     if (outcome.verdict !== 'holds') throw new Error(reportFailure(outcome));
     const { explored, tried = '' } = outcome;
     if (explored?.all !== true)
@@ -120,7 +124,8 @@ export function modelCheck<P extends Makers, C extends Makers = {}>(
         'Every run ends with a timer running, so eventually was never judged. Raise { timeouts }, or use fuzz.',
       );
     demandSeen(unseen);
-    return { states: explored.states, tried: printPass('modelCheck', system, tried) };
+    warnOfEmptyResults(system);
+    return { states: explored.states, tried };
   });
 }
 
@@ -171,7 +176,6 @@ function refusePromises(): () => void {
   });
   return () => {
     stop();
-    // What goes on after an await has no world left, and mustn't add errors of its own.
-    for (const promise of made) promise.catch(() => {});
+    for (const promise of made.splice(0)) abandonPromise(promise);
   };
 }

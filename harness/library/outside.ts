@@ -1,5 +1,6 @@
 // Refuses real I/O in a simulated process. A file, a socket or a real timer answers at a time that no seed controls, so
 // the run couldn't be repeated.
+import { AsyncResource } from 'node:async_hooks';
 import { Runaway } from '../engine/simulator/runaway.ts';
 import { culprit, inHandler } from '../engine/simulator/running.ts';
 import { packageIn, whereIn } from '../engine/simulator/stack.ts';
@@ -8,12 +9,33 @@ import { packageIn, whereIn } from '../engine/simulator/stack.ts';
  * Fails the running process if its new async resource is real I/O. An async hook mustn't throw, so the error is only
  * constructed. Its constructor registers it with the simulator, which throws it when the handler ends.
  */
-export function checkResource(type: string): void {
+export function checkResource(type: string, resource: object): void {
+  // A package's own resource only carries a context.
+  if (type === 'PROMISE' || resource instanceof AsyncResource) return;
   if (areResourcesAllowed || HARMLESS.has(type)) return;
   // Node 24's FormData draws its boundary with the randomInt that it found when it loaded.
   if (type === 'RANDOMBYTESREQUEST' && captureCallSite().stack?.includes('at extractBody')) return;
-  if (/^(Timeout|Immediate|[A-Z\d_]+)$/.test(type))
-    refusal(captureCallSite(), RESOURCES.find(([starts]) => starts.test(type))?.[1] ?? type);
+  if (NATIVE_HASH.test(type))
+    return void refusal(
+      captureCallSite(),
+      "a native add-on's thread",
+      'Call its synchronous function in tests, or hash with node:crypto or bcryptjs',
+    );
+  if (!/^(Timeout|Immediate|[A-Z\d_]+)$/.test(type)) return;
+  const what = RESOURCES.find(([starts]) => starts.test(type))?.[1] ?? type;
+  disarm(resource, refusal(captureCallSite(), what));
+}
+
+/** Keeps a refused resource from starting a program or a thread, and from calling back into the process's code. */
+function disarm(resource: object, error: Error): void {
+  const pin = (key: string, method: () => void) =>
+    Reflect.defineProperty(resource, key, { configurable: true, get: () => method, set() {} });
+  for (const key of ['oncomplete', 'ondone', 'onchange', '_onTimeout', '_onImmediate'])
+    pin(key, () => {});
+  for (const key of ['spawn', 'startThread'])
+    pin(key, () => {
+      throw error;
+    });
 }
 
 /** Runs a synchronous function of Node's, such as `gzipSync`, which announces a resource although nothing waits. */
@@ -73,6 +95,8 @@ const HARMLESS = new Set([
   'HTTPCLIENTREQUEST',
   'ZLIB',
 ]);
+/** The packages bcrypt and argon2 name their work like this. */
+const NATIVE_HASH = /^(bcrypt|argon2):/;
 /** V8's default of ten stack frames would end within Node or a package, before the user's line. */
 const STACK_FRAMES = 60;
 /** Patterns for Node's types of async resources, each with the words for an error message. */

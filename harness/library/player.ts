@@ -11,7 +11,7 @@ import type { Simulation } from '../engine/simulator/simulation.ts';
 import { Awaits } from './awaits.ts';
 import { Connections } from './http/connections.ts';
 import './http/fetch.ts';
-import type { SimulationFeatures } from './kept-run.ts';
+import type { SimulationFeatures } from './features.ts';
 import { DatabaseSessions } from './postgres/sessions.ts';
 import { UnknownNames } from './postgres/unknown-names.ts';
 import type { PromiseOrigins } from './promise-origins.ts';
@@ -21,7 +21,7 @@ import './tcp/node-dns.ts';
 import './tcp/node-http.ts';
 import './tcp/node-net.ts';
 import './tcp/node-tls.ts';
-import { guardRealNetwork } from './tcp/real-network.ts';
+import { refuseUndici } from './http/refuse-undici.ts';
 
 /** What to record besides the trace, for a report. Both are too slow for every run. */
 interface RunDetails {
@@ -72,14 +72,15 @@ export class Player {
     return this.#failedWorlds.get(failure);
   }
 
-  /** Starts tracking promises and guarding the real network. Returns a function that stops both. */
+  /** Starts tracking promises. Returns a function that stops that. */
   watch(): () => void {
-    const stops = [this.#awaits.watch(), guardRealNetwork()];
+    refuseUndici();
+    const stop = this.#awaits.watch();
     return () => {
       TcpNetwork.current = undefined;
       Connections.current = undefined;
       DatabaseSessions.current = undefined;
-      for (const stop of stops) stop();
+      stop();
     };
   }
 

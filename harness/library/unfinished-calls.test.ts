@@ -1,5 +1,5 @@
 // What `fuzz` says about calls that hang or fail, and about rejections that nothing handles.
-import { pbkdf2 } from 'node:crypto';
+import { generatePrime } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { describe, expect, test, vi } from 'vitest';
 import type { AnySystem } from '../engine/guarantee/system.ts';
@@ -150,8 +150,8 @@ describe('a rejection that nothing handles', () => {
 });
 
 test('the heading of a refusal denies neither the call nor the fault that its diagram shows', async () => {
-  const hash = () => new Promise((done) => pbkdf2('secret', 'salt', 1, 8, 'sha256', done));
-  const text = await failureText(fuzzWork(() => fetch('http://api/').then(() => {}, hash)));
+  const findPrime = () => new Promise((done) => generatePrime(8, done));
+  const text = await failureText(fuzzWork(() => fetch('http://api/').then(() => {}, findPrime)));
   expect(text).toMatch(/outside the simulation.*work\(\).*connection reset/);
   expect(text).not.toMatch(/none of the calls|without any fault/);
 });

@@ -9,7 +9,6 @@ import { RuleBroken } from '../../engine/simulator/rule-broken.ts';
 import { Runaway } from '../../engine/simulator/runaway.ts';
 import { running } from '../../engine/simulator/running.ts';
 import { isSimulated } from '../stand-ins/stand-ins.ts';
-import { SocketHandle } from '../tcp/handle.ts';
 import { withOwnCarrier } from '../tcp/node-net.ts';
 import { type PgClient, loadDriver, watchDrivers } from './driver.ts';
 import { DatabaseLink } from './link.ts';
@@ -49,9 +48,6 @@ function divertDriver(path: string): void {
       args[0] = rewriteQuery(client, args[0]);
       return checkReal(client);
     }
-    // A connection that was opened before `fuzz` leads to somebody's real database.
-    const socket = client.connection.stream as Socket;
-    if (Reflect.get(socket, '_handle') && !SocketHandle.of(socket)) refuseSharing();
     claim(client);
   });
   before(pg.Client.prototype, 'emit', checkListener);

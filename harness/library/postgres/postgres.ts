@@ -20,6 +20,7 @@ import { adviceOnPrivileges, withMigrationRole } from './migration-role.ts';
 import { withStandIns } from './real/stand-ins.ts';
 import { DatabaseSessions } from './sessions.ts';
 import { checkKnown } from '../../engine/simulator/known-names.ts';
+import { runBetweenTests } from '../test-lifecycle.ts';
 
 /** SQL, or a function that connects to the new database at this URL. */
 type Setup = string | ((url: string) => unknown);
@@ -59,9 +60,11 @@ export async function postgres(
   try {
     database.ask('installStandIns', EPOCH_MS);
     const setups = { schema, seed };
-    if (url === undefined) await setUp(database, setups);
-    else
-      await withMigrationRole(driver, database.url, () => setUp(database, setups, withRoleCalls));
+    await runBetweenTests(() =>
+      url === undefined
+        ? setUp(database, setups)
+        : withMigrationRole(driver, database.url, () => setUp(database, setups, withRoleCalls)),
+    );
     database.ask('takeSnapshot');
   } catch (error) {
     await database.stop();

@@ -8,7 +8,7 @@ import { CUT, LOST } from '../../engine/simulator/network.ts';
 import { Runaway } from '../../engine/simulator/runaway.ts';
 import { running } from '../../engine/simulator/running.ts';
 import { warnings } from '../test-lifecycle.ts';
-import type { SimulationFeatures } from '../kept-run.ts';
+import type { SimulationFeatures } from '../features.ts';
 import { type ServiceMessage, nextRequestId } from '../service.ts';
 import { firstFreeNumber, onConnection, serverOnConnection } from '../tcp/caption.ts';
 import { NOTICE_MS, PARTITION_TIMEOUT_MS, Transport } from '../transport.ts';

@@ -49,8 +49,20 @@ export const promiseReaders: Record<string, TimerCallback> = {
   open: async (path, flags) => fileHandle(openForReading(path, flags)),
 };
 
+const WRITERS =
+  'appendFile chmod chown copyFile cp link mkdir mkdtemp rename rm rmdir symlink truncate unlink utimes writeFile';
+
+/** Stand-ins for the asynchronous functions that would change a real file. They refuse before anything has happened. */
+export const refusedWriters = Object.fromEntries(
+  WRITERS.split(' ').map((name) => [name, refuseWriting]),
+);
+
+export function refuseWriting(): never {
+  throw refusal(captureCallSite(), 'a file that it changes');
+}
+
 function openForReading(path: unknown, flags: unknown): number {
-  if (flags && flags !== 'r') throw refusal(captureCallSite(), 'a file that it changes');
+  if (flags && flags !== 'r') refuseWriting();
   return fs.openSync(path as string, 'r');
 }
 

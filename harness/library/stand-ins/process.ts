@@ -10,6 +10,7 @@ import { messageOf } from '../../engine/simulator/show.ts';
 import { refusal, captureCallSite } from '../outside.ts';
 import type { TimerCallback } from './timers.ts';
 import { isSimulated } from './stand-ins.ts';
+import { followOrigins } from '../barrier/origins.ts';
 
 /**
  * Keeps the code under test from ending Node, and from leaving listeners on `process`. Returns the function that puts
@@ -56,7 +57,9 @@ export function standInForProcess(): () => void {
 /** Lets Node's event loop turn once, between two runs. A handler for Ctrl-C may then call the real `process.exit`. */
 export async function turnEventLoop(): Promise<void> {
   isTurning = true;
+  followOrigins(true);
   await new Promise((resolve) => realImmediate(resolve));
+  followOrigins(false);
   isTurning = false;
 }
 

@@ -156,6 +156,32 @@ const SNIPPETS: Record<string, Snippet> = {
     }
     log(zlib.gzipSync(DATA), nodeCrypto.scryptSync('a', 'b', 8, { N: 2 }));
   },
+  async 'hashes of passwords'(log) {
+    for (const password of ['secret', 'secret', 'other']) {
+      const key = await promisify(nodeCrypto.pbkdf2)(password, 'salt', 2, 8, 'sha256');
+      log(key.toString('hex'), key.fill(0));
+      log(
+        await new Promise((done) =>
+          nodeCrypto.scrypt(password, 'salt', 8, { N: 2 }, (_, it) => done(it)),
+        ),
+      );
+      const secret = nodeCrypto.createSecretKey(Buffer.from(password));
+      log(hex(await promisify(nodeCrypto.hkdf)('sha256', secret, 'salt', '', 8)));
+    }
+    log(await errorOf(() => nodeCrypto.scrypt('a', 'b', -1, () => {})));
+    for (const name of ['PBKDF2', 'HKDF']) {
+      const key = await subtle.importKey('raw', DATA, name, false, ['deriveBits', 'deriveKey']);
+      const how = { name, hash: 'SHA-256', salt: DATA, iterations: 2, info: DATA };
+      log(
+        hex(await subtle.deriveBits(how, key, 64)),
+        await errorOf(() => subtle.deriveBits(how, key, 7)),
+      );
+      const derived = await subtle.deriveKey(how, key, { name: 'HMAC', hash: 'SHA-512' }, true, [
+        'sign',
+      ]);
+      log(hex(await subtle.exportKey('raw', derived)));
+    }
+  },
   async 'bad arguments'(log) {
     log(await errorOf(() => setTimeout('code' as never)));
     log(await errorOf(() => nodeCrypto.randomInt(0)));

@@ -14,12 +14,12 @@ import '../../engine/simulator/forbid-clock-and-random.ts';
 import type { Machine } from '../../engine/simulator/machine.ts';
 import { running } from '../../engine/simulator/running.ts';
 import { handlerResults } from '../../engine/simulator/thenable.ts';
-import { allowSyncResources } from '../outside.ts';
 import { CODECS, codecStream, zlibStandIns } from './compression.ts';
-import { callbackReaders, promiseReaders } from './files.ts';
+import { callbackReaders, promiseReaders, refusedWriters, refuseWriting } from './files.ts';
 import { outputWriters, writeToStream } from './output.ts';
 import { subtle } from './subtle.ts';
 import { type TimerCallback, callbackTimers, promiseTimers, timeoutSignal } from './timers.ts';
+import { passwordHashes } from './password-hashes.ts';
 
 /**
  * Switches the stand-ins on, so that code that was written for Node gets the clock, the timers and the random numbers
@@ -31,6 +31,16 @@ export function standIn(): () => void {
   isOn = true;
   ticks.length = 0;
   return () => (isOn = false);
+}
+
+/** Switches the stand-ins on for one callback. The returned function undoes that, and discards the callback's ticks. */
+export function standInBriefly(): () => void {
+  const [wasOn, { length }] = [isOn, ticks];
+  isOn = true;
+  return () => {
+    isOn = wasOn;
+    ticks.length = length;
+  };
 }
 
 let isOn = false;
@@ -139,14 +149,6 @@ export function replace(
   }
 }
 
-/** Lets processes call the matching synchronous functions, which would otherwise be refused as real I/O. */
-function allowComputing(owner: object, names: RegExp): void {
-  for (const name of Object.keys(owner).filter((key) => names.test(key))) {
-    const real = Reflect.get(owner, name) as TimerCallback;
-    replace(owner, { [name]: (...args) => allowSyncResources(() => real(...args)) });
-  }
-}
-
 replace(globalThis, { ...callbackTimers, queueMicrotask: queueOwnedMicrotask });
 replace(timers, callbackTimers);
 replace(promises, promiseTimers);
@@ -175,10 +177,10 @@ replace(nodeCrypto, {
 replace(Object.getPrototypeOf(crypto.subtle) as object, subtle);
 for (const stream of [process.stdout, process.stderr]) replace(stream, { write: writeToStream });
 replace(fs.realpath, { native: callbackReaders.realpath! });
-replace(fs, { ...outputWriters(fs), ...callbackReaders });
-replace(fs.promises, promiseReaders);
+replace(fs, { ...outputWriters(fs), ...callbackReaders, ...refusedWriters, writev: refuseWriting });
+replace(fs.promises, { ...promiseReaders, ...refusedWriters });
 for (const { handles, standIns } of zlibStandIns()) replace(handles, standIns);
-allowComputing(nodeCrypto, /^(pbkdf2|scrypt|hkdf)Sync$/);
+replace(nodeCrypto, passwordHashes);
 syncBuiltinESMExports();
 
 for (const [name, codecs] of Object.entries(CODECS)) {

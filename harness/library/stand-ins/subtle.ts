@@ -1,6 +1,6 @@
 // Stand-ins for the Web Crypto API in simulated processes. Node computes `crypto.subtle` in its thread pool, whose
 // timing no seed controls, so these get the same results from the synchronous functions of `node:crypto`.
-import {
+import nodeCrypto, {
   constants,
   createHash,
   createHmac,
@@ -10,18 +10,39 @@ import {
   type webcrypto,
 } from 'node:crypto';
 import { allowSyncResources } from '../outside.ts';
+import { afterHashing } from './password-hashes.ts';
 
 type Algorithm = string | { name: string; hash?: Algorithm; saltLength?: number };
+type Derivation = { name: string; hash: Algorithm; salt: Bytes; iterations: number; info: Bytes };
 type Bytes = ArrayBuffer | ArrayBufferView;
 type CryptoKey = webcrypto.CryptoKey;
 
 /**
- * The methods of `crypto.subtle` that tokens and ETags need, without Node's thread pool. Importing and exporting raw or
+ * The methods of `crypto.subtle` that tokens, passwords and ETags need, without Node's thread pool. Importing and exporting raw or
  * JWK keys needs no stand-in. Signing with ECDSA or RSA-PSS has none, because OpenSSL's random numbers take no seed.
  */
 export const subtle = {
   digest: atOnce('digest', (algorithm: Algorithm, data: Bytes) =>
     bufferOf(createHash(hashOf(algorithm)).update(bytesOf(data)).digest()),
+  ),
+  deriveBits: atOnce('deriveBits', (algorithm: Derivation, key: CryptoKey, bits: number) =>
+    derive(algorithm, key, bits, 'deriveBits'),
+  ),
+  deriveKey: atOnce(
+    'deriveKey',
+    (
+      algorithm: Derivation,
+      key: CryptoKey,
+      wanted: webcrypto.HmacImportParams,
+      isExtractable: boolean,
+      usages: webcrypto.KeyUsage[],
+    ) => {
+      // By default, a key for HMAC is as long as a block of its hash.
+      const bits = wanted.length ?? (/384|512/.test(hashOf(wanted.hash)) ? 1_024 : 512);
+      return derive(algorithm, key, bits, 'deriveKey').then((bytes) =>
+        crypto.subtle.importKey('raw', bytes, wanted, isExtractable, usages),
+      );
+    },
   ),
   sign: atOnce('sign', (algorithm: Algorithm, key: CryptoKey, data: Bytes) => {
     const { name, hash, options } = schemeOf(algorithm, key, 'sign');
@@ -63,7 +84,23 @@ function atOnce<A extends unknown[]>(
   };
 }
 
-function schemeOf(algorithm: Algorithm, key: CryptoKey, usage: 'sign' | 'verify') {
+/** Derives bits with PBKDF2 or HKDF. @throws Error for any other algorithm, which has no hash */
+function derive(
+  algorithm: Derivation,
+  key: CryptoKey,
+  bits: number,
+  usage: webcrypto.KeyUsage,
+): Promise<ArrayBuffer> {
+  const { name, hash = '', options } = schemeOf(algorithm, key, usage);
+  const [secret, salt] = [options.key.export(), bytesOf(algorithm.salt)];
+  const bytes =
+    name === 'PBKDF2'
+      ? bufferOf(nodeCrypto.pbkdf2Sync(secret, salt, algorithm.iterations, bits / 8, hash))
+      : nodeCrypto.hkdfSync(hash, secret, salt, bytesOf(algorithm.info), bits / 8);
+  return new Promise((resolve) => afterHashing(() => resolve(bytes)));
+}
+
+function schemeOf(algorithm: Algorithm, key: CryptoKey, usage: webcrypto.KeyUsage) {
   const name = nameOf(algorithm);
   if (name !== nameOf(key.algorithm) || !key.usages.includes(usage)) throw new Error('a wrong key');
   const { hash, saltLength } = { ...Object(algorithm), ...key.algorithm };

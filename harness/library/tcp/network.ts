@@ -3,7 +3,7 @@
 import type { Machine } from '../../engine/simulator/machine.ts';
 import { running } from '../../engine/simulator/running.ts';
 import type { Simulation } from '../../engine/simulator/simulation.ts';
-import type { SimulationFeatures } from '../kept-run.ts';
+import type { SimulationFeatures } from '../features.ts';
 import type { ServiceMessage } from '../service.ts';
 import { StepEnd } from '../step-end.ts';
 import { Transport } from '../transport.ts';

@@ -45,7 +45,9 @@ export function withOwnCarrier(socket: Socket, open: (end: DialingEnd) => Carrie
 const ownCarriers = new WeakMap<Socket, TcpRoute['open']>();
 
 /** Reads the arguments of `connect` or `listen`: options, a port and a host, or a path, and then a listener. */
-export function parseArguments(args: readonly unknown[]) {
+export function parseArguments(given: readonly unknown[]) {
+  // `net.connect` passes its arguments on as one list.
+  const args: readonly unknown[] = Array.isArray(given[0]) ? given[0] : given;
   const [first, second] = args;
   const isPath = typeof first === 'string' && !(Number(first) >= 0);
   const isPort = typeof first === 'number' || (typeof first === 'string' && !isPath);
@@ -59,8 +61,7 @@ export function parseArguments(args: readonly unknown[]) {
 }
 
 function connect(this: NodeSocket, ...given: unknown[]): Socket {
-  // `net.connect` passes its arguments on as one list.
-  const { options, listener } = parseArguments(Array.isArray(given[0]) ? given[0] : given);
+  const { options, listener } = parseArguments(given);
   const open = ownCarriers.get(this);
   if (!open && options.path) refuseUnixSocket(options.path);
   if (!open && options.port === undefined) return real.connect.apply(this, given) as Socket;

@@ -1,4 +1,5 @@
 import type { Socket } from 'node:net';
+import { privateField } from './private-field.ts';
 
 /**
  * Serves a socket's option `onread`, with which it gets its bytes in a buffer of its own, and not through its stream.
@@ -32,9 +33,4 @@ export class OwnBuffer {
       if (privateField(socket, 'kBufferCb').call(socket, size, buffer) === false) socket.pause();
     }
   }
-}
-
-function privateField(socket: Socket, name: string) {
-  const key = Object.getOwnPropertySymbols(socket).find(({ description }) => description === name);
-  return key && Reflect.get(socket, key);
 }

@@ -10,7 +10,7 @@ import {
 } from '../../../engine/fuzzing/tactics.ts';
 import { DEFAULT_SEED } from '../../../engine/guarantee/guarantee.ts';
 import type { AnySystem } from '../../../engine/guarantee/system.ts';
-import { featuresFor } from '../../../library/kept-run.ts';
+import { featuresFor } from '../../../library/features.ts';
 import { Player } from '../../../library/player.ts';
 import { standIn } from '../../../library/stand-ins/stand-ins.ts';
 import { runExclusively } from '../../../library/test-lifecycle.ts';

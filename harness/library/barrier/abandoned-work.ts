@@ -1,0 +1,77 @@
+// A run may end while a process still waits for a promise, and something may settle that promise after the test. Nothing
+// can cancel the code behind an `await`. So it runs as a simulated process that has crashed: its timers never run out,
+// its requests never leave, and its errors concern nobody.
+import { createHook } from 'node:async_hooks';
+import { promiseHooks } from 'node:v8';
+import { forgetBroken } from '../../engine/simulator/running.ts';
+import { Simulation } from '../../engine/simulator/simulation.ts';
+import { Connections } from '../http/connections.ts';
+import { checkResource } from '../outside.ts';
+import { Service } from '../service.ts';
+import { standInForProcess } from '../stand-ins/process.ts';
+import { standInBriefly } from '../stand-ins/stand-ins.ts';
+import { TcpNetwork } from '../tcp/network.ts';
+
+/** The test in which a promise was made. Until it's over, that test deals with the promise itself. */
+interface OwningTest {
+  readonly isOver: boolean;
+}
+
+const TEST = Symbol('abandoned by');
+type MarkedPromise = Promise<unknown> & { [TEST]?: OwningTest };
+
+/** Keeps the callback behind a process's promise from ever running as ordinary code, and ignores its rejection. */
+export function abandonPromise(promise: MarkedPromise, test: OwningTest = { isOver: true }): void {
+  promise[TEST] = test;
+  promise.catch(() => {});
+}
+
+export function isAbandonedWorkRunning(): boolean {
+  return leave !== undefined;
+}
+
+let leave: (() => void) | undefined;
+
+promiseHooks.createHook({
+  before(promise: MarkedPromise) {
+    if (promise[TEST]?.isOver) leave = enterCrashedProcess();
+  },
+  after() {
+    leave?.();
+    leave = undefined;
+  },
+});
+
+/** Returns the function that leaves the process again. */
+function enterCrashedProcess(): () => void {
+  const [network, connections] = [TcpNetwork.current, Connections.current];
+  TcpNetwork.current = new TcpNetwork({});
+  Connections.current = new Connections(TcpNetwork.current);
+  const made: Promise<unknown>[] = [];
+  const resources = createHook({
+    init: (_id, type, _trigger, resource) => checkResource(type, resource),
+  });
+  const undos = [
+    standInBriefly(),
+    standInForProcess(),
+    promiseHooks.onInit((promise) => void made.push(promise)),
+  ];
+  resources.enable();
+  crashedMachine.setRunning(true);
+  return () => {
+    crashedMachine.setRunning(false);
+    forgetBroken();
+    resources.disable();
+    for (const undo of undos) undo();
+    [TcpNetwork.current, Connections.current] = [network, connections];
+    for (const promise of made) abandonPromise(promise);
+  };
+}
+
+const crashedMachine = Object.assign(
+  new Simulation({ processes: { gone: Service } }).machine('gone'),
+  {
+    hasCrashed: true,
+    handler: 'a run that has ended',
+  },
+);

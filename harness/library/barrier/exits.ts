@@ -1,0 +1,173 @@
+// Puts the barrier (barrier.ts) before each place where Node's JavaScript hands bytes to the system, as a side effect of
+// importing this file. All of TCP, TLS and Unix sockets goes through three methods of `net.Socket`. HTTP/2 writes to its
+// socket in native code, so it's stopped one level higher, and UDP has a class of its own.
+//
+// Stopped traffic gets no error, because its client would answer that by connecting and sending again.
+import { Socket as UdpSocket } from 'node:dgram';
+import http2, { type ClientHttp2Session, type Http2Session, type Http2Stream } from 'node:http2';
+import { Socket } from 'node:net';
+import { running } from '../../engine/simulator/running.ts';
+import { captureCallSite, refusal } from '../outside.ts';
+import { isSimulated } from '../stand-ins/stand-ins.ts';
+import { type NodeSocket, SocketHandle } from '../tcp/handle.ts';
+import { parseArguments } from '../tcp/node-net.ts';
+import { privateField } from '../tcp/private-field.ts';
+import {
+  admitTraffic,
+  adviseOn,
+  describeConnection,
+  isTestsOwnCode,
+  type RealConnection,
+  isInCharge,
+} from './barrier.ts';
+import { noteRequest } from './busy-connections.ts';
+import { adoptResource, captureUsersLine, dialedSockets, isClient } from './origins.ts';
+
+/** Replaces a method for good. `proceed` calls the real one. */
+function intercept<Self extends object>(
+  prototype: Self,
+  key: string,
+  gate: (self: Self, args: unknown[], proceed: () => unknown) => unknown,
+): void {
+  const real = Reflect.get(prototype, key) as () => unknown;
+  Reflect.set(prototype, key, function (this: Self, ...args: unknown[]) {
+    const proceed = () => Reflect.apply(real, this, args);
+    return isInCharge() || running.handler !== '' ? gate(this, args, proceed) : proceed();
+  });
+}
+
+// ── TCP, TLS and Unix sockets ────────────────────────────────────────────────────────────────────
+
+const connections = new WeakMap<Socket, RealConnection>();
+/** The sockets on which bytes were dropped. Any later ones would reach the server as a part of the wrong command. */
+const cutOff = new WeakSet<Socket>();
+
+/** A socket may have connected before the library was loaded, or be the TLS around another one. */
+function connectionOf(socket: Socket): RealConnection {
+  const known = connections.get(socket) ?? connections.get(Reflect.get(socket, '_parent'));
+  const host = Reflect.get(socket, '_host') ?? socket.remoteAddress;
+  return (
+    known ?? {
+      address: socket.remotePort ? `${host}:${socket.remotePort}` : 'another program',
+      findLine: () => undefined,
+    }
+  );
+}
+
+/** Whether the barrier decides on the running code's use of this socket. */
+function isGuarded(socket: Socket): boolean {
+  if (SocketHandle.of(socket) || Reflect.get(socket, '_isStdio')) return false;
+  // Without a handle, Node has an error of its own.
+  if (!(socket as NodeSocket)._handle) return cutOff.has(socket);
+  return running.handler !== '' || isClient(socket);
+}
+
+intercept(Socket.prototype, 'connect', (socket, args, proceed) => {
+  if (isSimulated()) return proceed();
+  const { path, host, port } = parseArguments(args).options;
+  const connection = {
+    address: path || `${host || 'localhost'}:${port}`,
+    findLine: captureUsersLine(),
+  };
+  connections.set(socket, connection);
+  dialedSockets.add(socket);
+  if (!admitTraffic(connection)) {
+    cutOff.add(socket);
+    return Object.assign(socket, { connecting: true });
+  }
+  cutOff.delete(socket);
+  noteRequest(socket, connection, 'connect');
+  return proceed();
+});
+
+intercept(Socket.prototype, '_writeGeneric', (socket, [, data, , done], proceed) => {
+  if (!isGuarded(socket)) return proceed();
+  if (running.handler === '' && !cutOff.has(socket) && isHousekeeping(data)) return proceed();
+  const connection = connectionOf(socket);
+  if (admitTraffic(connection) && !cutOff.has(socket)) {
+    adoptResource((socket as NodeSocket)._handle as object);
+    noteRequest(socket, connection, 'write');
+    return proceed();
+  }
+  // The socket stays open, so that its client has no reason to reconnect, but it mustn't keep Node from ending.
+  cutOff.add(socket.unref());
+  (done as () => void)();
+  if (isTestsOwnCode())
+    throw new Error(
+      `This can't be sent, because a simulated test has cut off ${describeConnection(connection)}. ${adviseOn(connection)}`,
+    );
+  return undefined;
+});
+
+// To some servers, the end of the stream means that an upload is complete.
+intercept(Socket.prototype, '_final', (socket, _, proceed) => {
+  if (running.handler === '' || !isGuarded(socket) || admitTraffic(connectionOf(socket))) proceed();
+  else cutOff.add(socket.unref());
+});
+
+/** Whether these bytes are one of the fixed messages with which an idle client keeps or ends its connection. */
+function isHousekeeping(data: unknown): boolean {
+  const chunks = (Array.isArray(data) ? data.map(({ chunk }) => chunk) : [data]) as (
+    | string
+    | Buffer
+  )[];
+  return (
+    chunks.every(({ length }) => length < 20) && HOUSEKEEPING.has(chunks.join('').toUpperCase())
+  );
+}
+
+/** The goodbyes of PostgreSQL and MySQL, and Redis's PING and QUIT. */
+const HOUSEKEEPING = new Set([
+  'X\0\0\0\x04',
+  '\x01\0\0\0\x01',
+  '*1\r\n$4\r\nPING\r\n',
+  '*1\r\n$4\r\nQUIT\r\n',
+]);
+
+// ── HTTP/2 ───────────────────────────────────────────────────────────────────────────────────────
+
+/** A session that never connects, so its requests wait for ever. It also leads to the classes, which Node doesn't export. */
+const nowhere = http2.connect('http://nowhere.invalid', {
+  createConnection: () => Object.assign(new Socket(), { connecting: true }),
+});
+const requestNowhere = nowhere.request.bind(nowhere);
+
+function admitOnSession(session: Http2Session | undefined): boolean {
+  const socket: unknown = session && privateField(session, 'socket');
+  return !(socket instanceof Socket) || !isGuarded(socket) || admitTraffic(connectionOf(socket));
+}
+
+intercept<ClientHttp2Session>(
+  Object.getPrototypeOf(nowhere),
+  'request',
+  (session, [headers], proceed) =>
+    admitOnSession(session) ? proceed() : requestNowhere(headers as never),
+);
+for (const key of ['_write', '_writev', '_final'])
+  intercept<Http2Stream>(
+    Object.getPrototypeOf(Object.getPrototypeOf(requestNowhere())),
+    key,
+    (stream, _, proceed) => (admitOnSession(stream.session) ? proceed() : undefined),
+  );
+
+// ── UDP ──────────────────────────────────────────────────────────────────────────────────────────
+
+for (const key of ['bind', 'connect', 'send'])
+  intercept(UdpSocket.prototype, key, (socket, args, proceed) => {
+    if (running.handler !== '') throw refusal(captureCallSite(), "UDP, which isn't simulated");
+    if (key !== 'send' || isTestsOwnCode()) return proceed();
+    const connection = { address: findDestination(socket, args), findLine: captureUsersLine() };
+    return admitTraffic(connection) ? proceed() : undefined;
+  });
+
+/** Reads the arguments of `send`: a message, perhaps an offset and a length, and a port and a host unless it's connected. */
+function findDestination(socket: UdpSocket, [, ...args]: readonly unknown[]): string {
+  try {
+    const { address, port } = socket.remoteAddress();
+    return `${address}:${port}`;
+  } catch {
+    const given = args.filter((each) => each !== undefined && typeof each !== 'function');
+    const [port, host = 'localhost'] = given.slice(given.length > 2 ? 2 : 0);
+    return `${host}:${port}`;
+  }
+}
