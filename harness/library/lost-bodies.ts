@@ -9,8 +9,8 @@ import { settings } from '../engine/simulator/run-settings.ts';
  * Whether a lost message had already left, so that a part of it may have got through. `why` is the reason that the
  * trace gives. Nothing gets through a partition that was there before the message was sent.
  */
-export function wasUnderWay(why: unknown, sentMs: number, nowMs: number): boolean {
-  return why === LOST || symptomOf(why) === 'hang' || (why === CUT && sentMs < nowMs);
+export function wasUnderWay(why: unknown, sentMs: number, stoppedMs: number): boolean {
+  return why === LOST || symptomOf(why) === 'hang' || (why === CUT && sentMs < stoppedMs);
 }
 
 /**

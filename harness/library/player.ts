@@ -11,7 +11,7 @@ import type { Simulation } from '../engine/simulator/simulation.ts';
 import { Awaits } from './awaits.ts';
 import { Connections } from './http/connections.ts';
 import './http/fetch.ts';
-import type { SimulationFeatures } from './features.ts';
+import { RunFeatures, type SimulationFeatures } from './features.ts';
 import { DatabaseSessions } from './postgres/sessions.ts';
 import { UnknownNames } from './postgres/unknown-names.ts';
 import type { PromiseOrigins } from './promise-origins.ts';
@@ -23,12 +23,14 @@ import './tcp/node-net.ts';
 import './tcp/node-tls.ts';
 import { refuseUndici } from './http/refuse-undici.ts';
 
-/** What to record besides the trace, for a report. Both are too slow for every run. */
+/** How to play a run for a report. Recording these details would be too slow for every run. */
 interface RunDetails {
   /** From this index on, the trace also records how each step changed its process's fields. */
   readonly remembersFrom?: number;
   /** Gets the promises that the processes make. */
   readonly origins?: PromiseOrigins;
+  /** Lets all bytes arrive as they were written. */
+  readonly keepsChunksWhole?: boolean;
 }
 
 /** Plays the runs of a system, and lets the code behind each `await` run between their events. */
@@ -43,6 +45,7 @@ export class Player {
   history: RunSoFar['history'] = [];
   onTimer: typeof settings.onTimer;
   readonly #failedWorlds = new WeakMap<RunFailure, Simulation | undefined>();
+  readonly #failuresWithVariedChunks = new WeakSet<RunFailure>();
   readonly #awaits = new Awaits();
   /** HTTP requests since Node's event loop last turned. */
   #requests = 0;
@@ -60,7 +63,7 @@ export class Player {
     const { splitsResponses = false, startsUpSlowly } = this.#features;
     return {
       splitsResponses,
-      ...TcpNetwork.current?.usedFeatures,
+      ...TcpNetwork.current?.features.used,
       ...(DatabaseSessions.current?.usesPreciseSql && { preciseSql: true }),
       ...(startsUpSlowly && { startsUpSlowly }),
       ...(this.#unknownNames.areExpected && { changesSchema: true }),
@@ -70,6 +73,11 @@ export class Player {
   /** The simulation in which a failure occurred. */
   worldOf(failure: RunFailure): Simulation | undefined {
     return this.#failedWorlds.get(failure);
+  }
+
+  /** Whether the seed has split or joined any chunk in a failure's run. */
+  hasVariedChunks(failure: RunFailure): boolean {
+    return this.#failuresWithVariedChunks.has(failure);
   }
 
   /** Starts tracking promises. Returns a function that stops that. */
@@ -101,7 +109,7 @@ export class Player {
     runs: Pick<RandomRuns, 'events'>,
     values: GeneratedLists,
     seed: number,
-    { remembersFrom, origins }: RunDetails,
+    { remembersFrom, origins, keepsChunksWhole }: RunDetails,
   ): Promise<RunFailure | undefined> {
     const remembersOnly = { from: remembersFrom ?? 0, to: Infinity };
     const runSettings = {
@@ -115,11 +123,15 @@ export class Player {
     };
     const awaits = this.#awaits;
     awaits.origins = origins;
-    const network = new TcpNetwork(this.#features);
+    const features = new RunFeatures({
+      ...this.#features,
+      ...(keepsChunksWhole && { variesChunks: false }),
+    });
+    const network = new TcpNetwork(features, seed);
     TcpNetwork.current = network;
-    const connections = new Connections(network, this.#features.splitsResponses === true);
+    const connections = new Connections(network);
     Connections.current = connections;
-    const sessions = new DatabaseSessions(this.#features, this.#unknownNames);
+    const sessions = new DatabaseSessions(features, this.#unknownNames);
     DatabaseSessions.current = sessions;
     const transports = [connections, sessions, network];
     let events: Iterator<RunSoFar> | undefined;
@@ -152,6 +164,7 @@ export class Player {
     } catch (error) {
       const failure = classifyFailure(error);
       this.#failedWorlds.set(failure, run?.world);
+      if (features.used.variesChunks) this.#failuresWithVariedChunks.add(failure);
       return failure;
     } finally {
       this.world = run?.world;

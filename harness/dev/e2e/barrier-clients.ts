@@ -158,7 +158,7 @@ export const CLIENTS: Record<string, ClientKind> = {
     protocol: 'redis',
     open(port, load) {
       const client = load('redis')
-        .createClient({ socket: { host, port }, RESP: 2 })
+        .createClient({ socket: { host, port }, RESP: 2, commandOptions: { timeout: undefined } })
         .on('error', ignore);
       client.connect().catch(ignore);
       return {

@@ -11,6 +11,7 @@ import { Service } from '../service.ts';
 import { standInForProcess } from '../stand-ins/process.ts';
 import { standInBriefly } from '../stand-ins/stand-ins.ts';
 import { TcpNetwork } from '../tcp/network.ts';
+import { RunFeatures } from '../features.ts';
 
 /** The test in which a promise was made. Until it's over, that test deals with the promise itself. */
 interface OwningTest {
@@ -45,7 +46,7 @@ promiseHooks.createHook({
 /** Returns the function that leaves the process again. */
 function enterCrashedProcess(): () => void {
   const [network, connections] = [TcpNetwork.current, Connections.current];
-  TcpNetwork.current = new TcpNetwork({});
+  TcpNetwork.current = new TcpNetwork(new RunFeatures({}), 0);
   Connections.current = new Connections(TcpNetwork.current);
   const made: Promise<unknown>[] = [];
   const resources = createHook({

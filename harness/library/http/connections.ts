@@ -11,7 +11,7 @@ import { CUT, LOST } from '../../engine/simulator/network.ts';
 import { RuleBroken } from '../../engine/simulator/rule-broken.ts';
 import { running } from '../../engine/simulator/running.ts';
 import { handlerResults } from '../../engine/simulator/thenable.ts';
-import { breaksWithinBody, wasUnderWay } from '../lost-bodies.ts';
+import { breaksWithinBody } from '../lost-bodies.ts';
 import { type ServiceMessage, nextRequestId } from '../service.ts';
 import { isLoopback, unknownHost } from '../tcp/hosts.ts';
 import type { TcpNetwork } from '../tcp/network.ts';
@@ -29,6 +29,8 @@ import {
   type WireServer,
   type WireRequest,
 } from './wire.ts';
+import { KeepAlivePool, keepAliveMsAfter, type KeptConnection } from './keep-alive.ts';
+import { count } from '../../engine/simulator/show.ts';
 
 /** One request and its response. Their messages only carry what a diagram shows. */
 interface Connection {
@@ -38,9 +40,13 @@ interface Connection {
   readonly client: Machine;
   readonly server: Machine;
   readonly request: WireRequest;
+  /** The connection that carries it, while that belongs to this request. A new one is only made at the server. */
+  kept: KeptConnection | undefined;
   hasArrived: boolean;
   /** Whether the fault 'hang' has struck. Neither end then learns that the other has gone. */
   isHung: boolean;
+  /** Whether the client has stopped waiting before it had the whole response. */
+  hasHungUp?: true;
   readonly reader: ResponseReader;
   /** The server's end, from the request's arrival until the response ends or the server crashes. */
   writer?: ResponseWriter | undefined;
@@ -63,12 +69,13 @@ export class Connections extends Transport<Connection> {
   readonly #servers = new Map<Machine, { readonly crashes: number; readonly answer: WireServer }>();
   readonly #network: TcpNetwork;
   readonly #splitsResponses: boolean;
+  readonly #pool: KeepAlivePool;
 
-  /** Runs that were kept by version 0.3.0 or earlier count on each response being one message, which arrives whole or not at all. */
-  constructor(network: TcpNetwork, splitsResponses = true) {
-    super();
+  constructor(network: TcpNetwork) {
+    super(network.features);
     this.#network = network;
-    this.#splitsResponses = splitsResponses;
+    this.#splitsResponses = network.features.given.splitsResponses === true;
+    this.#pool = new KeepAlivePool(network);
   }
 
   get size(): number {
@@ -92,13 +99,21 @@ export class Connections extends Transport<Connection> {
       const id = nextRequestId(client);
       const requestLine = `${method} ${url.pathname}${url.search}`;
       const hangUp = () => this.#hangUp(connection);
-      const reader = new ResponseReader({ method, signal, resolve, reject, hangUp });
+      const reader = new ResponseReader({
+        method,
+        signal,
+        resolve,
+        reject,
+        hangUp,
+        chunking: this.#network.chunking,
+      });
       const connection: Connection = {
         id,
         requestLine,
         client,
         server,
         request,
+        kept: this.#pool.take(client, url.origin, id),
         hasArrived: false,
         isHung: false,
         reader,
@@ -130,13 +145,31 @@ export class Connections extends Transport<Connection> {
   #receivePart(connection: Connection, index: number): void {
     const { reader, parts, arrived, partsRead } = connection;
     arrived.add(index);
-    while (arrived.has(connection.partsRead))
-      reader.take(parts[connection.partsRead++] as ResponsePart);
+    while (arrived.has(connection.partsRead)) connection.partsRead++;
+    for (const part of this.#joinParts(parts.slice(partsRead, connection.partsRead)))
+      reader.take(part);
+    if (!reader.isOpen && parts[connection.partsRead - 1]?.end) this.#release(connection);
     if (!reader.isOpen || connection.partsRead === partsRead) return;
     // A body that is shorter than its content-length leaves the client waiting.
     if (parts[connection.partsRead - 1]?.end)
       this.#fail(connection, 'connection closed', KEEP_ALIVE_MS);
     else this.#failIfSilent(connection, 'body timeout');
+  }
+
+  /** Parts that have piled up behind a delayed one may be read as one chunk. */
+  #joinParts(parts: readonly ResponsePart[]): readonly ResponsePart[] {
+    if (parts.length < 2 || !this.#network.chunking.joins()) return parts;
+    const body = this.#network.chunking.join(parts.map((each) => each.body));
+    return [{ ...parts.at(-1), head: parts[0]!.head, body }];
+  }
+
+  /** Gives a request's connection back to the pool, which closes it at once if the client has hung up. */
+  #release(connection: Connection): void {
+    const { kept, request, parts, hasHungUp, isHung } = connection;
+    const head = parts[0]?.head;
+    connection.kept = undefined;
+    if (kept && !isHung)
+      this.#pool.release(kept, head && !hasHungUp ? keepAliveMsAfter(request, head) : 0);
   }
 
   async #answer(connection: Connection): Promise<void> {
@@ -152,10 +185,25 @@ export class Connections extends Transport<Connection> {
   }
 
   /** The function of `serve` that answers a request, or else one that leads to the listener on its port. */
-  #serverFor({ server, request }: Connection): WireServer {
+  #serverFor(connection: Connection): WireServer {
+    const { id, client, server, request, kept } = connection;
+    if (kept?.closedMs === Infinity) return kept.onServer.answer;
+    if (kept) {
+      server.remark(
+        `${id} came on a reused connection, which ${server.id} closed at ${count(Math.round(kept.closedMs))} ms`,
+      );
+      return async () => 'connection closed';
+    }
     const served = this.#servers.get(server);
     if (served?.crashes === server.crashes) return served.answer;
     const listener = this.#network.listenerAt(server, portOf(request.url));
+    if (listener && this.features.uses('reusesConnections')) {
+      connection.kept = this.#pool.open(
+        { client, server, origin: request.url.origin, latestId: id },
+        listener.accept,
+      );
+      return connection.kept.onServer.answer;
+    }
     if (listener) return throughSocket(listener.accept);
     this.#network.remarkOnClosedPort(server, portOf(request.url));
     return async () => 'connection refused';
@@ -175,6 +223,7 @@ export class Connections extends Transport<Connection> {
   }
 
   protected crashed(index: number): void {
+    this.#pool.crashed(index);
     for (const connection of this.requests.values()) {
       if (connection.client.index === index) connection.reader.hangUp();
       if (connection.server.index !== index || connection.writer === undefined) continue;
@@ -184,7 +233,7 @@ export class Connections extends Transport<Connection> {
   }
 
   /** Decides what the client sees of a lost message: a gateway's error page, silence, or a connection error. */
-  protected lost(connection: Connection, message: Message, why: unknown, sentMs: number): void {
+  protected lost(connection: Connection, message: Message, why: unknown, hadLeft: boolean): void {
     const isRequest = message.$request !== undefined;
     if (isRequest ? connection.hasArrived : connection.arrived.has(message.$part ?? 0)) return;
     // A duplicate mustn't do the work of a request that was refused.
@@ -192,19 +241,22 @@ export class Connections extends Transport<Connection> {
     const symptom = symptomOf(why);
     if (symptom === 'hang') connection.isHung = true;
     else if (symptom) return this.#answerAsGateway(connection, symptom, !isRequest);
-    if (!isRequest && !message.$part && wasUnderWay(why, sentMs, this.world.nowMs))
-      this.#maybeDeliverHalfResponse(connection);
+    if (!isRequest && !message.$part && hadLeft) this.#maybeDeliverHalfResponse(connection);
     if (connection.isHung) {
       // A timeout is already running, unless half of a response has just ended the wait for headers.
       if (connection.partsRead === Infinity) this.#failIfSilent(connection, 'body timeout');
     } else if (why === CUT)
       this.#fail(
         connection,
-        isRequest ? 'connect timeout' : 'connection reset',
-        CONNECT_TIMEOUT_MS,
+        isRequest && !connection.kept ? 'connect timeout' : 'connection reset',
+        this.partitionNoticeMs,
       );
     else
-      this.#fail(connection, why === LOST ? 'connection reset' : 'connection refused', NOTICE_MS);
+      this.#fail(
+        connection,
+        why === LOST || connection.kept ? 'connection reset' : 'connection refused',
+        NOTICE_MS,
+      );
   }
 
   #answerAsGateway(connection: Connection, status: GatewayStatus, wasForwarded: boolean): void {
@@ -265,7 +317,8 @@ export class Connections extends Transport<Connection> {
   /** Tells the server that the client has stopped waiting, if the server is still working on the request. */
   #hangUp(connection: Connection): void {
     const { client, server, requestLine, id, parts } = connection;
-    if (parts.at(-1)?.end) return;
+    connection.hasHungUp = true;
+    if (parts.at(-1)?.end) return this.#release(connection);
     this.world.faultAt(this.world.nowMs + NOTICE_MS, () => {
       if (connection.isHung || connection.writer?.signal.aborted !== false) return;
       this.world.call(server.id, `${requestLine} ${id}: ${client.id} has hung up`, () =>
@@ -279,8 +332,7 @@ function portOf({ protocol, port }: URL): number {
   return Number(port || (protocol === 'https:' ? 443 : 80));
 }
 
-/** The defaults of undici, which is Node's `fetch`. */
-const CONNECT_TIMEOUT_MS = 10_000;
+/** The default of undici, which is Node's `fetch`. */
 const SILENCE_TIMEOUT_MS = 300_000;
 /** Node's server closes an idle connection after about so long. */
 const KEEP_ALIVE_MS = 5_000;

@@ -1,3 +1,4 @@
+import type { Chunking } from '../tcp/chunking.ts';
 import { ReceivedBody } from './body.ts';
 import { type Decoder, decoderFor } from './content-encoding.ts';
 import { type FetchFailure, fetchFailed, terminated } from './failures.ts';
@@ -11,6 +12,7 @@ export interface Received extends Head {
 /** The call of `fetch` that waits for the response. */
 interface Client {
   readonly method: string;
+  readonly chunking: Chunking;
   readonly signal: AbortSignal | null | undefined;
   resolve(response: Received): void;
   reject(error: unknown): void;
@@ -49,7 +51,7 @@ export class ResponseReader {
     const chunk = body.subarray(0, this.#missing);
     this.#missing -= chunk.length;
     try {
-      this.#body?.push(this.#decode(chunk));
+      for (const piece of this.#client.chunking.split(this.#decode(chunk))) this.#body?.push(piece);
     } catch (error) {
       return this.fail(error as Error);
     }

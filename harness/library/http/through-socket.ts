@@ -2,18 +2,42 @@
 // already crossed the network, so this socket lies within the server's machine.
 import type { ServerResponse } from 'node:http';
 import type { Socket } from 'node:net';
-import type { Accept, Carrier } from '../tcp/ends.ts';
+import type { Accept, Carrier, SocketEnd } from '../tcp/ends.ts';
 import type { SocketHandle } from '../tcp/handle.ts';
 import { HttpParser } from './parser.ts';
-import { hasBody, headBytes, headerOf, type WireRequest, type WireServer } from './wire.ts';
+import {
+  type End,
+  hasBody,
+  headBytes,
+  headerOf,
+  type WireRequest,
+  type WireServer,
+} from './wire.ts';
 
-/** Opens a connection to `accept` for each request, and parses what the server writes there back into a response. */
+/** Opens a connection to `accept` for each request. */
 export function throughSocket(accept: Accept): WireServer {
-  return (request, output, signal) =>
+  return (...args) => new ServerConnection(accept, false).answer(...args);
+}
+
+/** A connection to a server's listener. It writes requests there, and parses what comes back into responses. */
+export class ServerConnection {
+  /** Called when the server closes the connection. */
+  onClose = () => {};
+  isOpen = true;
+  readonly #accept: Accept;
+  readonly #isKeptAlive: boolean;
+  #end: SocketEnd | undefined;
+  /** Gets what the server does in answer to the latest request. */
+  #reader!: { write(bytes: Buffer): void; close(how: End): void };
+
+  constructor(accept: Accept, isKeptAlive: boolean) {
+    this.#accept = accept;
+    this.#isKeptAlive = isKeptAlive;
+  }
+
+  readonly answer: WireServer = (request, output, signal) =>
     new Promise((resolve) => {
       let response: ServerResponse | undefined;
-      // A server may write before `accept` has returned.
-      let socket: Socket | undefined = undefined;
       let isFinal = false;
       let isComplete = false;
       const parser = new HttpParser('responses', {
@@ -27,33 +51,57 @@ export function throughSocket(accept: Accept): WireServer {
         body: (chunk) => isComplete || output.write(chunk),
         end: () => (isComplete ||= isFinal),
       });
-      const close = () =>
-        resolve(isComplete || parser.readsToClose ? 'complete' : 'connection closed');
       const finish = () => {
         resolve('complete');
-        socket?.destroy();
+        if (!this.#isKeptAlive) this.#socket?.destroy();
       };
-      const carrier: Carrier = {
-        write(bytes) {
+      this.#reader = {
+        write: (bytes) => {
           if (!parser.write(bytes) && !isComplete) resolve('malformed response');
           // Node's own server says when a response is over, even if its length was announced wrongly.
-          response ??= Reflect.get(Object(socket), '_httpMessage')?.prependOnceListener(
+          response ??= Reflect.get(Object(this.#socket), '_httpMessage')?.prependOnceListener(
             'finish',
             finish,
           );
           if (isComplete && !response) finish();
         },
-        end: close,
-        close,
-        reset: () => resolve('connection reset'),
+        close: (how) =>
+          resolve(
+            how === 'connection closed' && (isComplete || parser.readsToClose) ? 'complete' : how,
+          ),
       };
-      const local = { address: '127.0.0.1', port: Number(request.url.port || 80) };
-      const end = accept(carrier, { local, remote: { ...local, port: 0 } });
-      ({ socket } = end as Partial<SocketHandle>);
-      if (socket && request.url.protocol === 'https:') Reflect.set(socket, 'encrypted', true);
-      signal.addEventListener('abort', () => end.receiveEnd());
-      end.receive(bytesOf(request));
+      this.#end ??= this.#open(request.url);
+      if (this.#socket && request.url.protocol === 'https:')
+        Reflect.set(this.#socket, 'encrypted', true);
+      signal.addEventListener('abort', () => this.hangUp());
+      this.#end.receive(bytesOf(request));
     });
+
+  /** Tells the server that the client has closed the connection. */
+  hangUp(): void {
+    this.#end?.receiveEnd();
+  }
+
+  /** Undefined if a server writes before `accept` has returned. */
+  get #socket(): Socket | undefined {
+    return (this.#end as Partial<SocketHandle> | undefined)?.socket;
+  }
+
+  #open(url: URL): SocketEnd {
+    const closeWith = (how: End) => () => {
+      if (this.isOpen) this.onClose();
+      this.isOpen = false;
+      this.#reader.close(how);
+    };
+    const carrier: Carrier = {
+      write: (bytes) => this.#reader.write(bytes),
+      end: closeWith('connection closed'),
+      close: closeWith('connection closed'),
+      reset: closeWith('connection reset'),
+    };
+    const local = { address: '127.0.0.1', port: Number(url.port || 80) };
+    return this.#accept(carrier, { local, remote: { ...local, port: 0 } });
+  }
 }
 
 function bytesOf(request: WireRequest): Buffer {

@@ -8,10 +8,10 @@ import { CUT, LOST } from '../../engine/simulator/network.ts';
 import { Runaway } from '../../engine/simulator/runaway.ts';
 import { running } from '../../engine/simulator/running.ts';
 import { warnings } from '../test-lifecycle.ts';
-import type { SimulationFeatures } from '../features.ts';
+import type { RunFeatures } from '../features.ts';
 import { type ServiceMessage, nextRequestId } from '../service.ts';
 import { firstFreeNumber, onConnection, serverOnConnection } from '../tcp/caption.ts';
-import { NOTICE_MS, PARTITION_TIMEOUT_MS, Transport } from '../transport.ts';
+import { NOTICE_MS, Transport } from '../transport.ts';
 import { dateOf, EPOCH_MS } from '../stand-ins/stand-ins.ts';
 import { type Database, warnOf } from './database.ts';
 import type { StatementOutcome } from './real/scheduler.ts';
@@ -79,8 +79,9 @@ export class DatabaseSessions extends Transport<Exchange> {
   /** Whether an answer had the seed's `now()`, which lacks microseconds because all kept runs share the seed. */
   #hasSentSeedTime = false;
 
-  constructor({ preciseSql, startsUpSlowly }: SimulationFeatures, unknownNames: UnknownNames) {
-    super();
+  constructor(features: RunFeatures, unknownNames: UnknownNames) {
+    super(features);
+    const { preciseSql, startsUpSlowly } = features.given;
     this.#preciseSql = preciseSql === true;
     this.#startsUpSlowly = startsUpSlowly === true;
     this.#unknownNames = unknownNames;
@@ -323,7 +324,7 @@ export class DatabaseSessions extends Transport<Exchange> {
       isRefused && this.#startsUpSlowly && loginErrorWhileDown(session.server, this.world);
     if (symptomOf(why) === 'hang') session.isHung = true;
     else if (session.socket === undefined) this.hangUp(session);
-    else if (why === CUT) this.#fail(session, 'connection timed out', PARTITION_TIMEOUT_MS);
+    else if (why === CUT) this.#fail(session, 'connection timed out', this.partitionNoticeMs);
     else if (loginError) this.#fail(session, 'connection closed', NOTICE_MS, loginError);
     else this.#fail(session, isRefused ? 'connection refused' : 'connection reset', NOTICE_MS);
   }

@@ -6,10 +6,10 @@ import type { Machine } from '../../engine/simulator/machine.ts';
 import { CUT, LOST } from '../../engine/simulator/network.ts';
 import type { Simulation } from '../../engine/simulator/simulation.ts';
 import { gatewayBytes } from '../http/gateway.ts';
-import { breaksWithinBody, wasUnderWay } from '../lost-bodies.ts';
+import { breaksWithinBody } from '../lost-bodies.ts';
 import { nextRequestId } from '../service.ts';
 import type { StepEnd } from '../step-end.ts';
-import { NOTICE_MS, PARTITION_TIMEOUT_MS } from '../transport.ts';
+import { NOTICE_MS } from '../transport.ts';
 import {
   type Caption,
   CLIENT,
@@ -21,6 +21,7 @@ import {
   serverOnConnection,
   type Side,
 } from './caption.ts';
+import type { Chunking } from './chunking.ts';
 import type { Accept, Addresses, Carrier, DialingEnd, SocketEnd, SocketError } from './ends.ts';
 import { narratorFor } from './narrators.ts';
 
@@ -31,6 +32,7 @@ export interface Segment {
   readonly from: Side;
   readonly content: Buffer | 'connect' | 'accept' | 'refuse' | 'end' | 'reset';
   readonly caption: Caption;
+  readonly sentMs: number;
   hasArrived: boolean;
 }
 
@@ -39,6 +41,9 @@ export interface Wire {
   readonly simulation: Simulation;
   readonly stepEnd: StepEnd;
   readonly connections: readonly TcpConnection[];
+  readonly chunking: Chunking;
+  readonly partitionNoticeMs: number;
+  readonly nowMs: number;
   readonly segmentCount: number;
   post(segment: Segment, from: Machine, to: Machine): void;
   listenerAt(machine: Machine, port: number): { readonly accept: Accept } | undefined;
@@ -156,7 +161,15 @@ export class TcpConnection {
       return;
     }
     const id = `~${this.#wire.segmentCount}`;
-    const segment = { id, connection: this, from, content, caption, hasArrived: false };
+    const segment = {
+      id,
+      connection: this,
+      from,
+      content,
+      caption,
+      sentMs: this.#wire.nowMs,
+      hasArrived: false,
+    };
     underWay.push(segment);
     this.#wire.post(segment, machine, this.#parties[otherSide(from)].machine);
   }
@@ -167,14 +180,34 @@ export class TcpConnection {
   received(segment: Segment): void {
     segment.hasArrived = true;
     const { underWay } = this.#parties[segment.from];
-    while (underWay[0]?.hasArrived) this.#handOver(underWay.shift()!);
+    while (underWay[0]?.hasArrived) {
+      const segments = underWay.slice(0, this.#countJoined(underWay));
+      if (!segments.every(({ hasArrived }) => hasArrived)) return;
+      underWay.splice(0, segments.length);
+      for (const { caption } of segments)
+        if (caption.$response) this.#unanswered.delete(caption.$response);
+      const contents = segments.map(({ content }) => content);
+      this.#handOver(
+        segment.from,
+        contents.length > 1 ? this.#wire.chunking.join(contents as Buffer[]) : contents[0]!,
+      );
+    }
   }
 
-  #handOver({ from, content, caption }: Segment): void {
-    const to = otherSide(from);
-    const party = this.#parties[to];
+  /** How many of these segments are read as one chunk: those that were written at the same time, or have piled up. */
+  #countJoined(underWay: readonly Segment[]): number {
+    const firstMs = underWay[0]!.sentMs;
+    const apart = underWay.findIndex(
+      ({ content, sentMs, hasArrived }) =>
+        !Buffer.isBuffer(content) || !(hasArrived || sentMs === firstMs),
+    );
+    const together = apart < 0 ? underWay.length : apart;
+    return together > 1 && this.#wire.chunking.joins() ? together : 1;
+  }
+
+  #handOver(from: Side, content: Segment['content']): void {
+    const party = this.#parties[otherSide(from)];
     const { end } = party;
-    if (caption.$response) this.#unanswered.delete(caption.$response);
     if (content === 'connect') return this.#accept();
     if (content === 'end') return end?.receiveEnd();
     if (content === 'accept') return (end as DialingEnd | undefined)?.connected();
@@ -218,7 +251,7 @@ export class TcpConnection {
   // ── Faults ─────────────────────────────────────────────────────────────────────────────────────
 
   /** Decides what both ends see of a lost segment. `why` is the reason that the trace gives. */
-  lost(segment: Segment, why: unknown, sentMs: number): void {
+  lost(segment: Segment, why: unknown, hadLeft: boolean): void {
     if (segment.hasArrived || this.#state === 'broken' || this.#state === 'hung') return;
     const { from, content } = segment;
     const symptom = symptomOf(why);
@@ -227,14 +260,12 @@ export class TcpConnection {
     const { underWay } = this.#parties[from];
     underWay.length = Math.max(0, underWay.indexOf(segment));
     if (typeof symptom === 'number') return this.#answerAsGateway(symptom, from === SERVER);
-    const half = wasUnderWay(why, sentMs, this.#wire.simulation.nowMs)
-      ? this.#halfOf(segment)
-      : undefined;
+    const half = hadLeft ? this.#halfOf(segment) : undefined;
     if (half) this.#handOverLater(from, half, `only half of ${segment.caption.type} arrives`);
     if (symptom === 'hang') return;
     const isRefused = content === 'connect' && why !== LOST;
     for (const side of [CLIENT, SERVER] as const) {
-      if (why === CUT) this.#failLater(side, 'ETIMEDOUT', PARTITION_TIMEOUT_MS);
+      if (why === CUT) this.#failLater(side, 'ETIMEDOUT', this.#wire.partitionNoticeMs);
       else
         this.#failLater(
           side,
@@ -288,6 +319,7 @@ export class TcpConnection {
       from,
       content,
       caption: { type: what },
+      sentMs: this.#wire.nowMs,
       hasArrived: false,
     };
     this.#parties[from].underWay.push(segment);

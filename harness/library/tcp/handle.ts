@@ -9,6 +9,7 @@ import { Runaway } from '../../engine/simulator/runaway.ts';
 import { running } from '../../engine/simulator/running.ts';
 import { withoutStack } from '../../engine/simulator/stack.ts';
 import { isSimulated } from '../stand-ins/stand-ins.ts';
+import type { Chunking } from './chunking.ts';
 import type { Address, Addresses, Carrier, DialingEnd, SocketError } from './ends.ts';
 import { OwnBuffer } from './own-buffer.ts';
 
@@ -45,6 +46,9 @@ export class SocketHandle implements DialingEnd {
   readonly #context = new AsyncResource('kata.socket', { requireManualDestroy: true });
   readonly #addresses: Addresses;
   readonly #open: (handle: SocketHandle) => Carrier;
+  readonly #chunking: Chunking;
+  /** What has arrived in this step, and hasn't been read yet. */
+  readonly #reads: (() => void)[] = [];
   #connecting: ConnectRequest | undefined;
   #ownBuffer: OwnBuffer | undefined;
   #hasReadEnd = false;
@@ -52,7 +56,8 @@ export class SocketHandle implements DialingEnd {
   #isPipeBroken = false;
 
   /** `open` is called when Node asks the handle to connect. A server's end sets `carrier` itself. */
-  constructor(addresses: Addresses, open: (handle: SocketHandle) => Carrier) {
+  constructor(addresses: Addresses, open: (handle: SocketHandle) => Carrier, chunking: Chunking) {
+    this.#chunking = chunking;
     this.#addresses = addresses;
     this.#open = open;
   }
@@ -81,6 +86,30 @@ export class SocketHandle implements DialingEnd {
   }
 
   receive(bytes: Buffer): void {
+    this.#inOrder(...this.#chunking.split(bytes).map((chunk) => () => this.#read(chunk)));
+  }
+
+  receiveEnd(): void {
+    this.#inOrder(() => this.#readEnd());
+  }
+
+  fail(code: SocketError): void {
+    this.#inOrder(() => this.#fail(code));
+  }
+
+  /** Lets the socket's reader catch up after each read. Otherwise its stream would join the chunks again. */
+  #inOrder(...reads: (() => void)[]): void {
+    if (this.#reads.push(...reads) === reads.length) this.#readNext();
+  }
+
+  #readNext(): void {
+    const read = this.#reads.shift()!;
+    const hasMore = this.#reads.length > 0;
+    read();
+    if (hasMore) inLaterTurn(() => this.socket.destroyed || this.#readNext());
+  }
+
+  #read(bytes: Buffer): void {
     this.bytesRead += bytes.length;
     this.socket._unrefTimer();
     this.#context.runInAsyncScope(() =>
@@ -88,7 +117,7 @@ export class SocketHandle implements DialingEnd {
     );
   }
 
-  receiveEnd(): void {
+  #readEnd(): void {
     if (this.#hasReadEnd) return;
     this.#hasReadEnd = true;
     const end = () => {
@@ -98,7 +127,7 @@ export class SocketHandle implements DialingEnd {
     this.#context.runInAsyncScope(() => (this.#ownBuffer ? this.#ownBuffer.deliver(end) : end()));
   }
 
-  fail(code: SocketError): void {
+  #fail(code: SocketError): void {
     if (this.#connecting) this.#finishConnecting(errnoOf(code));
     else if (this.#hasReadEnd) this.#isPipeBroken = true;
     else {
@@ -181,7 +210,7 @@ export class SocketHandle implements DialingEnd {
     if (this.#isOwnerRunning()) this.carrier?.[how]();
     this.carrier = undefined;
     // In Node, 'close' comes in a later turn of the event loop, so after 'error' and the promises that it settles.
-    if (done && isSimulated()) process.nextTick(() => queueMicrotask(() => process.nextTick(done)));
+    if (done && isSimulated()) inLaterTurn(done);
   }
 
   #isOwnerRunning(): boolean {
@@ -189,6 +218,11 @@ export class SocketHandle implements DialingEnd {
     const isSameLife = machine.crashes === this.#crashes && !machine.hasCrashed;
     return isSimulated() && running.host === machine && isSameLife;
   }
+}
+
+/** Stands in for a later turn of Node's event loop: it waits for the ticks and microtasks that are queued now. */
+function inLaterTurn(act: () => unknown): void {
+  process.nextTick(() => queueMicrotask(() => process.nextTick(act)));
 }
 
 const succeed = (): number => 0;

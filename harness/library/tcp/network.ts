@@ -3,13 +3,14 @@
 import type { Machine } from '../../engine/simulator/machine.ts';
 import { running } from '../../engine/simulator/running.ts';
 import type { Simulation } from '../../engine/simulator/simulation.ts';
-import type { SimulationFeatures } from '../features.ts';
+import type { RunFeatures } from '../features.ts';
 import type { ServiceMessage } from '../service.ts';
 import { StepEnd } from '../step-end.ts';
 import { Transport } from '../transport.ts';
 import { type Segment, TcpConnection, type Wire } from './connection.ts';
 import type { Accept, Addresses, Carrier, DialingEnd } from './ends.ts';
 import { addressOf, findHost, isLoopback, unknownHost } from './hosts.ts';
+import { Chunking } from './chunking.ts';
 
 export interface Listener {
   readonly accept: Accept;
@@ -41,18 +42,11 @@ export class TcpNetwork extends Transport<Segment> implements Wire {
   /** What `at` was asked for while the processes started, when the simulation wasn't known yet. */
   readonly #early: [atMs: number, act: () => void][] = [];
 
-  /** The optional features that have made a difference in this run, so that its replay needs them. */
-  readonly usedFeatures: { -readonly [Name in keyof SimulationFeatures]?: true } = {};
-  readonly #features: SimulationFeatures;
+  readonly chunking: Chunking;
 
-  constructor(features: SimulationFeatures) {
-    super();
-    this.#features = features;
-  }
-
-  /** Whether this run has an optional feature. Ask where it makes a difference, because that saves it with the run. */
-  uses(feature: keyof SimulationFeatures): boolean {
-    return this.#features[feature] === true && (this.usedFeatures[feature] = true);
+  constructor(features: RunFeatures, seed: number) {
+    super(features);
+    this.chunking = new Chunking(features, seed);
   }
 
   /** The current network while a process of `fuzz` is running, and otherwise undefined. */
@@ -163,8 +157,8 @@ export class TcpNetwork extends Transport<Segment> implements Wire {
     segment.connection.received(segment);
   }
 
-  protected lost(segment: Segment, _: ServiceMessage, why: unknown, sentMs: number): void {
-    segment.connection.lost(segment, why, sentMs);
+  protected lost(segment: Segment, _: ServiceMessage, why: unknown, hadLeft: boolean): void {
+    segment.connection.lost(segment, why, hadLeft);
   }
 
   protected crashed(index: number): void {

@@ -114,7 +114,7 @@ function resetAndDestroy(this: NodeSocket): unknown {
 }
 
 function makeHandle(addresses: Addresses, open: TcpRoute['open']): SocketHandle {
-  const handle = new SocketHandle(addresses, open);
+  const handle = new SocketHandle(addresses, open, network().chunking);
   network().cleanUps.push(() => handle.socket && freeParser(handle.socket));
   return handle;
 }

@@ -15,6 +15,7 @@ import { EXPIRY_LABEL } from '../redis/instance.ts';
 import { ownerOfTimer } from '../timer-origins.ts';
 import { envelopeOf, type Exchanges } from './exchanges.ts';
 import { findOrigins } from './origins.ts';
+import { IDLE_CLOSE } from '../http/keep-alive.ts';
 
 export interface TimelineRow {
   readonly event: TraceEvent;
@@ -171,6 +172,7 @@ export function rowsOf(
     if (event.kind === 'note' && Object(event.remark).topic === 'lost data')
       return [{ kind: 'clue', text }];
     if (event.kind === 'step' && event.label === EXPIRY_LABEL) return [];
+    if (event.kind === 'step' && event.label.endsWith(IDLE_CLOSE)) return [];
     if (event.kind !== 'step') return [{ kind: ROW_KIND_BY_EVENT[event.kind] ?? 'fault', text }];
     // An event of the kind 'step' is a call, or the transport's notice about a request, such as a connection reset.
     const [request] = exchanges.eventsOfRequest(event);
