@@ -86,7 +86,15 @@ export function nameOf([first = '', second = '']: Command): string {
   return HAS_SUBCOMMANDS.has(name) ? `${name} ${second.toUpperCase()}` : name;
 }
 
-const HAS_SUBCOMMANDS = new Set(['CLIENT', 'CONFIG', 'OBJECT', 'PUBSUB', 'SCRIPT', 'XINFO']);
+const HAS_SUBCOMMANDS = new Set([
+  'CLIENT',
+  'CONFIG',
+  'OBJECT',
+  'PUBSUB',
+  'SCRIPT',
+  'XGROUP',
+  'XINFO',
+]);
 
 /** The name by which `EVALSHA` calls a script. */
 export function shaOf(script: string): string {

@@ -13,7 +13,7 @@ import {
   type RespValue,
   shaOf,
 } from './resp.ts';
-import type { RedisStore } from './store.ts';
+import { DEFAULT_SETTINGS, type RedisStore } from './store.ts';
 import { sortedBytes, Subscriptions } from './subscriptions.ts';
 import { REFUSAL } from './virtual-time.ts';
 
@@ -46,7 +46,7 @@ export class RedisSession implements SocketEnd {
   readonly #backlog: Command[] = [];
   /** The commands since MULTI. They're kept until EXEC, so that they see the time of that. */
   #transaction: Command[] | undefined;
-  #isResp3 = false;
+  #settings = DEFAULT_SETTINGS;
   #output = '';
   #isClosed = false;
 
@@ -97,6 +97,15 @@ export class RedisSession implements SocketEnd {
     this.#proceed();
   }
 
+  get #isResp3(): boolean {
+    return this.#settings.protocol === '3';
+  }
+
+  /** Whether the server rejects ordinary commands, as it does for a subscriber in version 2 of the protocol. */
+  get #isOnlyListening(): boolean {
+    return this.subscriptions.isAny && !this.#isResp3;
+  }
+
   #proceed(): void {
     while (this.#backlog.length > 0 && !this.blocked && !this.#isClosed)
       this.#run(this.#backlog.shift()!);
@@ -111,22 +120,22 @@ export class RedisSession implements SocketEnd {
       this.say(OK);
       return this.#close();
     }
-    if (name === 'RESET') this.#isResp3 = false;
-    if (transaction && /^(MULTI|WATCH)$/.test(name))
-      return this.say(`-ERR ${name} inside MULTI is not allowed\r\n`);
-    if (name === 'MULTI') {
+    // The commands that begin and end a transaction take no arguments. EXEC ends one even if it's mistyped.
+    const bareName = command.length === 1 ? name : '';
+    if (transaction && name !== 'EXEC' && !/^(DISCARD|RESET)$/.test(bareName)) {
+      transaction.push(command);
+      return this.say(this.#server.store.findRejection(command) ?? QUEUED);
+    }
+    if (bareName === 'RESET') this.#settings = DEFAULT_SETTINGS;
+    if (bareName === 'MULTI' && !this.#isOnlyListening) {
       this.#transaction = [];
       return this.say(OK);
-    }
-    if (transaction && !/^(EXEC|DISCARD|RESET)$/.test(name)) {
-      transaction.push(command);
-      return this.say('+QUEUED\r\n');
     }
     this.#transaction = undefined;
     const blocking = blockingIn(command);
     if (blocking)
       return this.#runOrBlock({ ...blocking, attempt: this.#withLatestIds(blocking.attempt) });
-    if (transaction && name === 'EXEC') this.say(this.#execute(transaction));
+    if (transaction && bareName === 'EXEC') this.say(this.#execute(transaction));
     else if (transaction && name === 'DISCARD') this.say(this.#send([['UNWATCH']])[0]!.raw);
     else this.say(this.#attempt(command));
     this.#server.hasRun(transaction ?? [command]);
@@ -144,16 +153,20 @@ export class RedisSession implements SocketEnd {
 
   /** Runs one command without letting the real server wait, and returns the client's reply. */
   #attempt(command: Command): string {
-    if (mayBlock(nameOf(command))) return this.#execute([command]).replace(/^\*1\r\n/, '');
     const translation = this.#translate(command);
+    if (mayBlock(nameOf(command)) && !this.#isOnlyListening)
+      return this.#server.store.runWithoutWaiting(command, this.#settings).raw;
     const replies = this.#send([translation.command]);
     return replies.map((reply) => replyTo(translation, reply)).join('');
   }
 
   /** Runs commands as a transaction, and returns the reply to its EXEC. */
   #execute(commands: readonly Command[]): string {
+    // A rejected command is sent as it is, because servers differ in whether it aborts the transaction.
     const translations = commands.map((command) =>
-      this.#translate(blockingIn(command)?.attempt ?? command),
+      this.#server.store.findRejection(command)
+        ? { command }
+        : this.#translate(blockingIn(command)?.attempt ?? command),
     );
     const replies = this.#send([
       ['MULTI'],
@@ -161,9 +174,9 @@ export class RedisSession implements SocketEnd {
       ['EXEC'],
     ]);
     const { items, raw } = replies.at(-1)!;
-    if (items === undefined)
-      return commands.length === 1 && replies[1]?.type === '-' ? replies[1].raw : raw;
-    return `*${items.length}\r\n${items.map((item, at) => replyTo(translations[at]!, item)).join('')}`;
+    if (items === undefined) return raw;
+    const queued = translations.filter((_, at) => replies[at + 1]!.raw === QUEUED);
+    return `*${items.length}\r\n${items.map((item, at) => replyTo(queued[at]!, item)).join('')}`;
   }
 
   #send(commands: readonly Command[]): readonly RespValue[] {
@@ -179,7 +192,7 @@ export class RedisSession implements SocketEnd {
     if (name === 'INFO') return answer(encodeText(store.info));
     if (name === 'CLIENT ID') return answer(`:${this.id}\r\n`);
     if (name === 'HELLO') {
-      if (first === '2' || first === '3') this.#isResp3 = first === '3';
+      if (first === '2' || first === '3') this.#settings = { ...this.#settings, protocol: first };
       return {
         command: command.slice(0, 2),
         reply: ({ raw }) => raw.replace(/(?<=\nid\r\n:)\d+/, `${this.id}`),
@@ -218,7 +231,17 @@ export class RedisSession implements SocketEnd {
         reply: ({ items, raw }) => (items ? `*${items.length}\r\n${sortedBytes(items)}` : raw),
       };
     const timed = store.inContext(command, this.#server.context());
+    if (name === 'SELECT')
+      return {
+        command,
+        reply: ({ raw }) => {
+          if (raw === OK) this.#settings = { ...this.#settings, database: first };
+          return raw;
+        },
+      };
     if (timed === command) return { command: this.subscriptions.follow(command) };
+    // Within a script, the server has other words for an unknown command, and for a wrong number of arguments.
+    if (store.findRejection(command)) return { command };
     return { command: timed, reply: (real) => asPlainReply(name, real, this.#isResp3) };
   }
 
@@ -254,10 +277,8 @@ function refuseIfNeeded(name: string, who = 'A client sent'): void {
   if (why) throw new Runaway(`${who} ${name}, which fuzz refuses: ${why}.`, 'nowhere');
 }
 
-/** Undoes what differs because a command ran as a script: one error's wording, and the lack of sets and maps. */
-function asPlainReply(name: string, { type, items, raw }: RespValue, isResp3: boolean): string {
-  if (type === '-' && raw.includes('Wrong number of args'))
-    return `-ERR wrong number of arguments for '${name.toLowerCase()}' command\r\n`;
+/** Undoes what differs because a command ran as a script: the lack of sets, maps and doubles. */
+function asPlainReply(name: string, { items, raw }: RespValue, isResp3: boolean): string {
   if (!isResp3) return raw;
   if (items && /^S(MEMBERS|INTER|UNION|DIFF|POP)$/.test(name)) return `~${raw.slice(1)}`;
   if (!items || name !== 'XREADGROUP') return raw;
@@ -265,4 +286,5 @@ function asPlainReply(name: string, { type, items, raw }: RespValue, isResp3: bo
 }
 
 const OK = '+OK\r\n';
+const QUEUED = '+QUEUED\r\n';
 const NIL = /^(_|[*$]-1)\r\n$/;

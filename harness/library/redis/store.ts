@@ -13,6 +13,15 @@ export type Snapshot = readonly Command[];
 
 /** The id of the harness's own connection. Simulated connections have higher ones. */
 export const ADMIN = 0;
+/** The id of the connection for transactions that no client has asked for. On a client's own, they'd end its WATCH. */
+const ASIDE = -1;
+
+/** The settings of a connection that a command's reply depends on. */
+export interface ConnectionSettings {
+  readonly protocol: '2' | '3';
+  readonly database: string;
+}
+export const DEFAULT_SETTINGS: ConnectionSettings = { protocol: '2', database: '0' };
 
 export class RedisStore {
   /** The first lines of `INFO`, which say what kind of server this is. */
@@ -21,6 +30,9 @@ export class RedisStore {
   readonly #thread: BlockingThread<RedisActions>;
   /** The hash of each script's wrapped version, by the script's own. The real server never forgets those. */
   readonly #wrapped = new Map<string, string>();
+  /** The names and lengths of the commands that the server has agreed to queue, which is all that it looks at. */
+  readonly #accepted = new Set<string>();
+  #protocolAside = DEFAULT_SETTINGS.protocol;
 
   /** @throws Error with one sentence, if there's no redis-server */
   static async create(): Promise<RedisStore> {
@@ -49,7 +61,28 @@ export class RedisStore {
     return this.send([ADMIN, commands])[0]?.at(-1) as RespValue;
   }
 
+  /** Runs a command that may block within a transaction of its own, where the server answers at once. */
+  runWithoutWaiting(command: Command, { protocol, database }: ConnectionSettings): RespValue {
+    const greeting = protocol === this.#protocolAside ? [] : [['HELLO', protocol]];
+    this.#protocolAside = protocol;
+    const commands = [...greeting, ['SELECT', database], ['MULTI'], command, ['EXEC']];
+    const [queued, executed] = this.send([ASIDE, commands])[0]!.slice(-2);
+    return executed!.items?.[0] ?? queued!;
+  }
+
+  /** The error with which the server answers this command within MULTI, if it doesn't queue it. Nothing is run. */
+  findRejection(command: Command): string | undefined {
+    const shape = `${nameOf(command)} ${command.length}`;
+    if (this.#accepted.has(shape)) return undefined;
+    const [, reply] = this.send([ASIDE, [['MULTI'], command, ['DISCARD']]])[0]!;
+    if (reply!.type === '-') return reply!.raw;
+    this.#accepted.add(shape);
+    return undefined;
+  }
+
+  /** Ends the connections with these ids, or else all. */
   release(ids?: readonly number[]): void {
+    if (ids === undefined) this.#protocolAside = DEFAULT_SETTINGS.protocol;
     this.#thread.ask('release', ids);
   }
 
