@@ -49,6 +49,11 @@ export function mayBlock(name: string): boolean {
   return /^(B[LRZ]\w*(POP|MOVE)\w*|WAIT|WAITAOF)$/.test(name);
 }
 
+/** Whether this command returns a page and a cursor, or is a script that might call such a command. */
+export function mayScan(name: string): boolean {
+  return /^([SHZ]?SCAN|XAUTOCLAIM|EVAL\w*)$/.test(name);
+}
+
 /** The position of an option of XREAD or XREADGROUP, or -1. The names of a group and a consumer are no options. */
 export function optionAt(command: Command, option: 'BLOCK' | 'STREAMS'): number {
   const first = nameOf(command) === 'XREADGROUP' ? 4 : 1;

@@ -8,7 +8,7 @@ import { shorten } from '../../engine/text/wrap.ts';
 import { dateOf } from '../stand-ins/stand-ins.ts';
 import type { Carrier } from '../tcp/ends.ts';
 import { ANY_PORT, type TcpNetwork } from '../tcp/network.ts';
-import { whyRefused } from './commands.ts';
+import { mayScan, whyRefused } from './commands.ts';
 import { Persistence, type PersistenceName } from './persistence.ts';
 import { type Command, nameOf, type RespValue } from './resp.ts';
 import { RedisSession, type SessionHost } from './session.ts';
@@ -66,9 +66,10 @@ export class RedisInstance implements SessionHost {
     });
   }
 
-  /** The time and the seed for the next command. */
-  context(): string {
-    return contextOf(dateOf(this.machine), this.machine.random());
+  /** The time and the seed for the next command, which has this name. */
+  context(name: string): string {
+    const pagesScans = mayScan(name) && this.network.uses('pagesScans');
+    return contextOf(dateOf(this.machine), this.machine.random(), pagesScans);
   }
 
   /** Does something in a step of the process, with data that's up to date. Then it sends what the clients have to get. */

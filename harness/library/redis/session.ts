@@ -21,7 +21,7 @@ import { REFUSAL } from './virtual-time.ts';
 export interface SessionHost {
   readonly store: RedisStore;
   readonly scripts: Set<string>;
-  context(): string;
+  context(name: string): string;
   work(act: () => void): void;
   hasRun(commands: readonly Command[]): void;
   block(session: RedisSession): void;
@@ -220,7 +220,7 @@ export class RedisSession implements SocketEnd {
           name.endsWith('_RO') ? 'EVALSHA_RO' : 'EVALSHA',
           wrapped,
           ...rest,
-          this.#server.context(),
+          this.#server.context(name),
         ],
         reply: ({ type, raw }) => (type === '-' ? raw.replace(wrapped, sha) : raw),
       };
@@ -230,7 +230,7 @@ export class RedisSession implements SocketEnd {
         command,
         reply: ({ items, raw }) => (items ? `*${items.length}\r\n${sortedBytes(items)}` : raw),
       };
-    const timed = store.inContext(command, this.#server.context());
+    const timed = store.inContext(command, this.#server.context(name));
     if (name === 'SELECT')
       return {
         command,

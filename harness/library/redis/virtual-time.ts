@@ -6,6 +6,7 @@
 // where the real clock never gets. Redis still keeps, moves and clears deadlines by its own rules, and we delete a key
 // when the virtual clock has passed its deadline.
 import { EPOCH_MS } from '../stand-ins/stand-ins.ts';
+import { SCANS } from './scans.ts';
 
 /** About 300 years. */
 export const FUTURE_MS = 1e13;
@@ -31,7 +32,9 @@ export const RANDOM_COMMANDS = [
 
 const HELPERS = `
   local real = redis
-  local now, seed = string.match(table.remove(ARGV), '(%d+) (%d+)')
+  local now, seed, paging = string.match(table.remove(ARGV), '(%d+) (%d+) (%a+)')
+  local pagesScans = paging == 'true'
+  local ALL = '100000000'
   now = tonumber(now)
   math.randomseed(tonumber(seed))
   local function digits(n) return string.format('%.0f', n) end
@@ -77,12 +80,6 @@ const ORDER = `
   for _, name in ipairs({ 'KEYS', 'SMEMBERS', 'SINTER', 'SUNION', 'SDIFF' }) do
     on[name] = function(args) return sorted(run(args)) end
   end
-  local function scan(cursorAt) return function(args)
-    args[cursorAt] = args[cursorAt] and '0'
-    args[#args + 1] = 'COUNT' args[#args + 1] = '100000000'
-    return { '0', sorted(run(args)[2]) }
-  end end
-  on.SCAN, on.SSCAN = scan(2), scan(3)
   on.SRANDMEMBER = function(args)
     local count = whole(args[3] or 1)
     if not count or #args < 2 or #args > 3 then return run(args) end
@@ -127,7 +124,7 @@ const STREAMS = `
   local function stamp(date) return digits(math.max(0, date - ${EPOCH_MS - 1e8}) * 1000) end
   local function pending(key, group, from, to, consumer)
     local time = real.call('TIME')
-    local entries = real.call('XPENDING', key, group, from, to, 100000000, unpack({ consumer }))
+    local entries = real.call('XPENDING', key, group, from, to, ALL, unpack({ consumer }))
     for _, entry in ipairs(entries) do
       local delivered = math.floor(time[1] + time[2] / 1e6 - entry[3] / 1000 + 0.5) + ${EPOCH_MS - 1e8}
       entry[3] = math.max(0, now - delivered)
@@ -174,9 +171,9 @@ const STREAMS = `
     for at = 7, #args do
       if word(args, at) == 'COUNT' then count = tonumber(args[at + 1]) elseif word(args, at) == 'JUSTID' then justId = 'JUSTID' end
     end
-    for _, entry in ipairs(pending(args[2], args[3], args[6], '+')) do
+    for nth, entry in ipairs(pending(args[2], args[3], args[6], '+')) do
       local id = entry[1]
-      if #claimed + #deleted >= count then return { id, claimed, deleted } end
+      if #claimed + #deleted >= count or pagesScans and nth > 10 * count then return { id, claimed, deleted } end
       if entry[3] >= minIdle or #real.call('XRANGE', args[2], id, id) == 0 then
         local found = run({ 'XCLAIM', args[2], args[3], args[4], '0', id, 'TIME', stamp(now), justId })[1]
         if found then claimed[#claimed + 1] = found else deleted[#deleted + 1] = id end
@@ -206,7 +203,7 @@ const CALLS = `
 
 /** It's one line, so that the line numbers in a script's errors stay right. */
 const PRELUDE =
-  `local redis = (function() ${HELPERS}${DEADLINES}${ORDER}${STREAMS}${CALLS} end)() `.replaceAll(
+  `local redis = (function() ${HELPERS}${DEADLINES}${ORDER}${SCANS}${STREAMS}${CALLS} end)() `.replaceAll(
     /\s+/g,
     ' ',
   );
@@ -217,9 +214,9 @@ export function inVirtualTime(script: string): string {
   return flags + PRELUDE + script.slice(flags.length);
 }
 
-/** The last argument of such a script: the virtual date in ms, and a seed between 0 and 1. */
-export function contextOf(nowMs: number, seed: number): string {
-  return `${nowMs} ${Math.floor(seed * 2 ** 31)}`;
+/** The last argument of such a script: the virtual date in ms, a seed between 0 and 1, and whether scans have pages. */
+export function contextOf(nowMs: number, seed: number, pagesScans = false): string {
+  return `${nowMs} ${Math.floor(seed * 2 ** 31)} ${pagesScans}`;
 }
 
 /**
@@ -228,7 +225,6 @@ export function contextOf(nowMs: number, seed: number): string {
  */
 export const TIMED_COMMANDS = new Set(
   `EXPIRE PEXPIRE EXPIREAT PEXPIREAT SET GETEX SETEX PSETEX TTL PTTL EXPIRETIME PEXPIRETIME TIME KEYS SMEMBERS SINTER
-  SUNION SDIFF SORT SORT_RO SCAN SSCAN SRANDMEMBER SPOP XADD XREADGROUP XPENDING XCLAIM XAUTOCLAIM`.split(
-    /\s+/,
-  ),
+  SUNION SDIFF SORT SORT_RO SCAN SSCAN HSCAN ZSCAN SRANDMEMBER SPOP
+  XADD XREADGROUP XPENDING XCLAIM XAUTOCLAIM`.split(/\s+/),
 );
