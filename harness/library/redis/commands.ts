@@ -1,9 +1,21 @@
 // What the simulation has to know about single commands: which it refuses, and which may block.
-import { type Command, nameOf } from './resp.ts';
-import { RANDOM_COMMANDS } from './virtual-time.ts';
+import { Runaway } from '../../engine/simulator/runaway.ts';
+import type { Dialect } from './dialect.ts';
+import { type Command, nameOf, type RespValue } from './resp.ts';
+import {
+  RANDOM_COMMANDS,
+  REAL_DEADLINE_COMMANDS,
+  REFUSAL,
+  TIMED_COMMANDS,
+} from './virtual-time.ts';
+
+export const SETS_REAL_DEADLINE =
+  'it sets a deadline that would follow the real clock. Give the key its deadline with EXPIRE';
 
 /** Why a command with this name is refused, if it is. */
-export function whyRefused(name: string): string | undefined {
+export function whyRefused(name: string, { takingDeadlines }: Dialect): string | undefined {
+  if (TIMED_COMMANDS.has(name)) return undefined;
+  if (REAL_DEADLINE_COMMANDS.includes(name) || takingDeadlines.has(name)) return SETS_REAL_DEADLINE;
   if (RANDOM_COMMANDS.includes(name) || READS_REAL_STATE.test(name))
     return "its result depends on the real server's chance, clock or state, so a run couldn't be repeated";
   if (CHANGES_SERVER.test(name)) return 'it changes the real server, or reaches beyond it';
@@ -13,8 +25,18 @@ export function whyRefused(name: string): string | undefined {
   return undefined;
 }
 
+/** Ends the run, even if the client catches errors. `deed` begins the sentence, as in "A client sent DEBUG". */
+export function refuseCommand(deed: string, why: string): never {
+  throw new Runaway(`${deed}, which fuzz refuses: ${why}.`, 'nowhere');
+}
+
+/** The name of the command that the prelude has refused, if this reply says so. */
+export function findRefusedName({ type, raw }: RespValue): string | undefined {
+  return type === '-' ? new RegExp(`${REFUSAL} <(.+?)>`).exec(raw)?.[1] : undefined;
+}
+
 const READS_REAL_STATE =
-  /^(MEMORY|LATENCY|SLOWLOG|MONITOR|LOLWUT|XINFO CONSUMERS|OBJECT (IDLETIME|FREQ)|CLIENT (LIST|INFO))$/;
+  /^(MEMORY|LATENCY|SLOWLOG|COMMANDLOG|HOTKEYS|SCRIPT SHOW|MONITOR|LOLWUT|XINFO CONSUMERS|OBJECT (IDLETIME|FREQ)|CLIENT (LIST|INFO))$/;
 const CHANGES_SERVER =
   /^(SHUTDOWN|DEBUG|ACL|MODULE|MIGRATE|FAILOVER|REPLICAOF|SLAVEOF|REPLCONF|P?SYNC|(BG)?SAVE|BGREWRITEAOF|SCRIPT DEBUG|CONFIG (?!GET).*|CLIENT (KILL|PAUSE|UNBLOCK|REPLY|TRACKING))$/;
 
@@ -47,6 +69,12 @@ export function blockingIn(command: Command): Blocking | undefined {
 /** Whether the real server might wait before it answers this command, unless that's within MULTI. */
 export function mayBlock(name: string): boolean {
   return /^(B[LRZ]\w*(POP|MOVE)\w*|WAIT|WAITAOF)$/.test(name);
+}
+
+/** Whether this is one of the commands whose deadlines we translate. */
+export function maySetDeadline(command: Command): boolean {
+  const name = nameOf(command);
+  return name === 'SET' ? command.length > 3 : /EXPIRE|^([PM]?SET|GET|INCR)EX$/.test(name);
 }
 
 /** Whether this command returns a page and a cursor, or is a script that might call such a command. */

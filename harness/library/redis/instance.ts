@@ -8,7 +8,14 @@ import { shorten } from '../../engine/text/wrap.ts';
 import { dateOf } from '../stand-ins/stand-ins.ts';
 import type { Carrier } from '../tcp/ends.ts';
 import { ANY_PORT, type TcpNetwork } from '../tcp/network.ts';
-import { mayScan, whyRefused } from './commands.ts';
+import {
+  mayScan,
+  maySetDeadline,
+  refuseCommand,
+  SETS_REAL_DEADLINE,
+  whyRefused,
+} from './commands.ts';
+import { isFamiliar } from './dialect.ts';
 import { Persistence, type PersistenceName } from './persistence.ts';
 import { type Command, nameOf, type RespValue } from './resp.ts';
 import { RedisSession, type SessionHost } from './session.ts';
@@ -33,6 +40,8 @@ export class RedisInstance implements SessionHost {
   /** The date of the next deadline, and the time in the run for which a look at it is planned. */
   #deadlineMs = -Infinity;
   #lookMs = Infinity;
+  /** The key with the next deadline, until a command names it, and so may have removed that deadline. */
+  #nextKey: string | undefined;
   /** The keys that have expired, and that the trace doesn't name yet. */
   readonly #expired: string[] = [];
   /** The replies to the commands of invariants, which ask after every step, although few steps change anything. */
@@ -85,7 +94,7 @@ export class RedisInstance implements SessionHost {
   /** Runs a command for an invariant. It reads the first database, and can't write. */
   read(command: Command): RespValue {
     const name = nameOf(command);
-    const why = whyRefused(name);
+    const why = whyRefused(name, this.store.dialect);
     if (why) throw new Runaway(`call() can't run ${name}: ${why}.`);
     this.#catchUp();
     const nowMs = dateOf(this.machine);
@@ -102,8 +111,13 @@ export class RedisInstance implements SessionHost {
   hasRun(commands: readonly Command[]): void {
     const names = commands.map(nameOf);
     const mayDoAnything = names.some((name) => /^(EVAL|SWAPDB|FLUSH)/.test(name));
-    if (mayDoAnything || names.some((name) => /EXPIRE|^P?SET(EX)?$|GETEX/.test(name)))
-      this.#expire();
+    const unfamiliar = names.filter((name) => !isFamiliar(name, this.store.dialect));
+    if (commands.some((command) => command.some((word) => word === this.#nextKey)))
+      this.#nextKey = undefined;
+    // A plain SET can only clear a deadline. If that's the next one, the process would take a step for nothing.
+    const mayClearNext = this.#nextKey === undefined && names.includes('SET');
+    if (unfamiliar.length > 0) this.#expire(unfamiliar);
+    else if (mayDoAnything || mayClearNext || commands.some(maySetDeadline)) this.#expire(names);
     if (mayDoAnything || names.some((name) => name.endsWith('PUBLISH'))) this.#deliverMessages();
     // A session that's served may block again, and then has to wait for the next command.
     for (const session of Array.from(this.#blocked)) {
@@ -156,8 +170,12 @@ export class RedisInstance implements SessionHost {
     if (dateOf(machine) > this.#deadlineMs) this.#expire();
   }
 
-  #expire(): void {
-    const { keys, nextMs } = this.store.expire(dateOf(this.machine));
+  /** `suspects` are the names of the commands that may just have set a deadline. */
+  #expire(suspects: readonly string[] = ['a command']): void {
+    const { keys, nextMs, nextKey, hasRealDeadline } = this.store.expire(dateOf(this.machine));
+    if (hasRealDeadline)
+      refuseCommand(`A client sent ${[...new Set(suspects)].join(' or ')}`, SETS_REAL_DEADLINE);
+    this.#nextKey = nextKey;
     this.#deadlineMs = nextMs;
     this.#cache.clear();
     this.#expired.push(...keys);

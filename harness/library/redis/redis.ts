@@ -7,7 +7,8 @@ import { Process, type ProcessId } from '../../engine/simulator/process.ts';
 import { running } from '../../engine/simulator/running.ts';
 import { EPOCH_MS } from '../stand-ins/stand-ins.ts';
 import { TcpNetwork } from '../tcp/network.ts';
-import { mayBlock, whyRefused } from './commands.ts';
+import { findRefusedName, mayBlock, SETS_REAL_DEADLINE, whyRefused } from './commands.ts';
+import { isFamiliar } from './dialect.ts';
 import { RedisInstance } from './instance.ts';
 import { PERSISTENCE } from './persistence.ts';
 import { type Command, fromBytes, nameOf, toBytes, type RespValue } from './resp.ts';
@@ -90,12 +91,14 @@ function runSeed(store: RedisStore, commands: readonly Command[]): Snapshot {
     const why =
       mayBlock(name) || /^(EVAL|MULTI|XREAD|\w*SUBSCRIBE)/.test(name)
         ? 'it only takes plain writes'
-        : whyRefused(name);
+        : whyRefused(name, store.dialect);
     if (why) refuse(`The seed of redis() can't have ${name}: ${why}.`);
-    plainValueOf(
-      store.admin(store.inContext(command, contextOf(EPOCH_MS, 0))),
-      'The seed of redis()',
-    );
+    const reply = store.admin(store.inContext(command, contextOf(EPOCH_MS, 0)));
+    const hasRealDeadline =
+      !isFamiliar(name, store.dialect) && store.expire(EPOCH_MS).hasRealDeadline;
+    const refused = hasRealDeadline ? name : findRefusedName(reply);
+    if (refused) refuse(`The seed of redis() can't have ${refused}: ${SETS_REAL_DEADLINE}.`);
+    plainValueOf(reply, 'The seed of redis()');
   }
   return store.snapshot();
 }

@@ -1,9 +1,17 @@
 // The server's end of one simulated connection to Redis. It runs the client's commands in order on a real connection of
 // its own. It only steps in where the real server would use its own clock or wait, or would show how it differs from
 // run to run.
-import { Runaway } from '../../engine/simulator/runaway.ts';
 import type { Carrier, SocketEnd } from '../tcp/ends.ts';
-import { type Blocking, blockingIn, mayBlock, optionAt, whyRefused } from './commands.ts';
+import {
+  type Blocking,
+  blockingIn,
+  findRefusedName,
+  mayBlock,
+  optionAt,
+  refuseCommand,
+  SETS_REAL_DEADLINE,
+  whyRefused,
+} from './commands.ts';
 import {
   type Command,
   commandIn,
@@ -15,7 +23,6 @@ import {
 } from './resp.ts';
 import { DEFAULT_SETTINGS, type RedisStore } from './store.ts';
 import { sortedBytes, Subscriptions } from './subscriptions.ts';
-import { REFUSAL } from './virtual-time.ts';
 
 /** What a session needs of its Redis process. instance.ts describes these members. */
 export interface SessionHost {
@@ -115,7 +122,8 @@ export class RedisSession implements SocketEnd {
     const name = nameOf(command);
     const transaction = this.#transaction;
     if (name === '') return;
-    if (name !== 'INFO') refuseIfNeeded(name);
+    const why = name !== 'INFO' && whyRefused(name, this.#server.store.dialect);
+    if (why) refuseCommand(`A client sent ${name}`, why);
     if (name === 'QUIT') {
       this.say(OK);
       return this.#close();
@@ -157,7 +165,7 @@ export class RedisSession implements SocketEnd {
     if (mayBlock(nameOf(command)) && !this.#isOnlyListening)
       return this.#server.store.runWithoutWaiting(command, this.#settings).raw;
     const replies = this.#send([translation.command]);
-    return replies.map((reply) => replyTo(translation, reply)).join('');
+    return replies.map((reply) => translation.reply?.(reply) ?? reply.raw).join('');
   }
 
   /** Runs commands as a transaction, and returns the reply to its EXEC. */
@@ -176,7 +184,7 @@ export class RedisSession implements SocketEnd {
     const { items, raw } = replies.at(-1)!;
     if (items === undefined) return raw;
     const queued = translations.filter((_, at) => replies[at + 1]!.raw === QUEUED);
-    return `*${items.length}\r\n${items.map((item, at) => replyTo(queued[at]!, item)).join('')}`;
+    return `*${items.length}\r\n${items.map((item, at) => queued[at]!.reply?.(item) ?? item.raw).join('')}`;
   }
 
   #send(commands: readonly Command[]): readonly RespValue[] {
@@ -222,7 +230,10 @@ export class RedisSession implements SocketEnd {
           ...rest,
           this.#server.context(name),
         ],
-        reply: ({ type, raw }) => (type === '-' ? raw.replace(wrapped, sha) : raw),
+        reply: (real) => {
+          this.#throwIfRefused(real, 'A script called');
+          return real.type === '-' ? real.raw.replace(wrapped, sha) : real.raw;
+        },
       };
     }
     if (/^PUBSUB (SHARD)?CHANNELS$/.test(name))
@@ -242,7 +253,22 @@ export class RedisSession implements SocketEnd {
     if (timed === command) return { command: this.subscriptions.follow(command) };
     // Within a script, the server has other words for an unknown command, and for a wrong number of arguments.
     if (store.findRejection(command)) return { command };
-    return { command: timed, reply: (real) => asPlainReply(name, real, this.#isResp3) };
+    return {
+      command: timed,
+      reply: (real) => {
+        this.#throwIfRefused(real, 'A client sent');
+        return asPlainReply(name, real, this.#isResp3);
+      },
+    };
+  }
+
+  #throwIfRefused(reply: RespValue, who: string): void {
+    const name = findRefusedName(reply);
+    if (name)
+      refuseCommand(
+        `${who} ${name}`,
+        whyRefused(name, this.#server.store.dialect) ?? SETS_REAL_DEADLINE,
+      );
   }
 
   /** Replaces each `$` of an XREAD by its stream's latest id, or every attempt would only look for even later entries. */
@@ -266,21 +292,11 @@ export class RedisSession implements SocketEnd {
   }
 }
 
-function replyTo({ reply }: Translation, real: RespValue): string {
-  const [, refused] = (real.type === '-' && new RegExp(`${REFUSAL} (\\w+)`).exec(real.raw)) || [];
-  if (refused) refuseIfNeeded(refused, 'A script called');
-  return reply?.(real) ?? real.raw;
-}
-
-function refuseIfNeeded(name: string, who = 'A client sent'): void {
-  const why = whyRefused(name);
-  if (why) throw new Runaway(`${who} ${name}, which fuzz refuses: ${why}.`, 'nowhere');
-}
-
 /** Undoes what differs because a command ran as a script: the lack of sets, maps and doubles. */
 function asPlainReply(name: string, { items, raw }: RespValue, isResp3: boolean): string {
   if (!isResp3) return raw;
   if (items && /^S(MEMBERS|INTER|UNION|DIFF|POP)$/.test(name)) return `~${raw.slice(1)}`;
+  if (items && name === 'INCREX') return raw.replaceAll(/\$\d+\r\n/g, ',');
   if (!items || name !== 'XREADGROUP') return raw;
   return `%${items.length}\r\n${items.map((stream) => stream.raw.replace('*2\r\n', '')).join('')}`;
 }

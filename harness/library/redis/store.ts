@@ -3,13 +3,26 @@
 import { Runaway } from '../../engine/simulator/runaway.ts';
 import { BlockingThread, PATIENCE_S } from '../blocking-thread.ts';
 import { type Keeper, startKeeper } from '../keeper.ts';
+import { FUTURE_MS } from './deadlines.ts';
+import { DESCRIBE_DIALECT, type Dialect, readDialect } from './dialect.ts';
 import type { RedisAddress } from './real/keeper.ts';
 import type { RedisActions } from './real/thread.ts';
 import { type Command, decode, fromBytes, nameOf, type RespValue, shaOf } from './resp.ts';
-import { FUTURE_MS, inVirtualTime, TIMED_COMMANDS } from './virtual-time.ts';
+import { inVirtualTime, TIMED_COMMANDS } from './virtual-time.ts';
 
 /** All data at one moment, as the commands that restore it. */
 export type Snapshot = readonly Command[];
+
+/** What a look through all deadlines has found. */
+export interface Expiry {
+  /** The keys that have been deleted. */
+  readonly keys: readonly string[];
+  /** The date of the next deadline, and the bytes of a key that has it. */
+  readonly nextMs: number;
+  readonly nextKey: string;
+  /** Whether some command has stored a deadline that we didn't translate. */
+  readonly hasRealDeadline: boolean;
+}
 
 /** The id of the harness's own connection. Simulated connections have higher ones. */
 export const ADMIN = 0;
@@ -26,6 +39,7 @@ export const DEFAULT_SETTINGS: ConnectionSettings = { protocol: '2', database: '
 export class RedisStore {
   /** The first lines of `INFO`, which say what kind of server this is. */
   readonly info: string;
+  readonly dialect: Dialect;
   readonly #keeper: Keeper<RedisAddress>;
   readonly #thread: BlockingThread<RedisActions>;
   /** The hash of each script's wrapped version, by the script's own. The real server never forgets those. */
@@ -46,6 +60,7 @@ export class RedisStore {
   private constructor(keeper: Keeper<RedisAddress>, thread: BlockingThread<RedisActions>) {
     this.#keeper = keeper;
     this.#thread = thread;
+    this.dialect = readDialect(this.#evaluate(DESCRIBE_DIALECT));
     const lines = this.admin(['INFO']).text?.split('\r\n') ?? [];
     this.info = `# Server\r\n${lines.filter((line) => STEADY_INFO.test(line)).join('\r\n')}\r\n`;
   }
@@ -89,7 +104,7 @@ export class RedisStore {
   /** Loads a script for use with `wrappedShaOf`. Returns the server's error if the script doesn't compile. */
   load(script: string, sha = shaOf(script)): RespValue | undefined {
     if (this.#wrapped.has(sha)) return undefined;
-    const reply = this.admin(['SCRIPT', 'LOAD', inVirtualTime(script)]);
+    const reply = this.admin(['SCRIPT', 'LOAD', inVirtualTime(script, this.dialect)]);
     if (reply.type === '-') return reply;
     this.#wrapped.set(sha, reply.text as string);
     return undefined;
@@ -112,11 +127,16 @@ export class RedisStore {
     return [how, this.wrappedShaOf(ONE_COMMAND_SHA) as string, '0', ...command, context];
   }
 
-  /** Deletes the keys whose deadlines have passed. Returns their names, and the date of the next deadline. */
-  expire(nowMs: number): { readonly keys: readonly string[]; readonly nextMs: number } {
-    const [next, ...keys] = this.#evaluate(EXPIRE, `${nowMs + FUTURE_MS}`);
+  /** Deletes the keys whose deadlines have passed. */
+  expire(nowMs: number): Expiry {
+    const [next, nextKey, real, ...keys] = this.#evaluate(EXPIRE, `${nowMs + FUTURE_MS}`);
     const nextMs = next?.text === '-1' ? Infinity : Number(next?.text) - FUTURE_MS;
-    return { keys: keys.map(({ text }) => fromBytes(text as string)).toSorted(), nextMs };
+    return {
+      keys: keys.map(({ text }) => fromBytes(text as string)).toSorted(),
+      nextMs,
+      nextKey: nextKey?.text ?? '',
+      hasRealDeadline: real?.text === '1',
+    };
   }
 
   snapshot(): Snapshot {
@@ -155,28 +175,35 @@ const ONE_COMMAND = 'return redis.pcall(unpack(ARGV))';
 const ONE_COMMAND_SHA = shaOf(ONE_COMMAND);
 const STEADY_INFO = /^(\w+_version|redis_mode|role|loading|maxmemory_policy|cluster_enabled):/;
 
-/** Lua that runs `body` for each `key` of each `database`, with its stored `deadline`, which is -1 if it has none. */
-const forEachKey = (body: string) => `
-  for database in string.gmatch(redis.call('INFO', 'keyspace'), 'db(%d+):') do
+/**
+ * Lua that runs `body` for each `key` of each `database` that has any `keys`, or any that `expires`. The key's stored
+ * `deadline` is -1 if it has none. It's capped, because Lua would round the largest ones up until they overflow.
+ */
+const forEachKey = (having: 'keys' | 'expires', body: string) => `
+  for database in string.gmatch(redis.call('INFO', 'keyspace'), 'db(%d+):%S-${having}=[1-9]') do
     redis.call('SELECT', database)
     for _, key in ipairs(redis.call('KEYS', '*')) do
-      local deadline = redis.call('PEXPIRETIME', key)
+      local deadline = math.min(redis.call('PEXPIRETIME', key), 2 ^ 62)
       ${body}
     end
   end`;
 
 const EXPIRE = `
-  local result = { -1 }
-  ${forEachKey(`
+  local result = { -1, '', 0 }
+  ${forEachKey(
+    'expires',
+    `
     if deadline >= tonumber(ARGV[1]) then
-      if result[1] < 0 or deadline < result[1] then result[1] = deadline end
+      if result[1] < 0 or deadline < result[1] then result[1], result[2] = deadline, key end
     elseif deadline >= 0 then
+      if deadline < ${FUTURE_MS} then result[3] = 1 end
       redis.call('DEL', key)
       result[#result + 1] = key
-    end`)}
+    end`,
+  )}
   return result`;
 
 const SNAPSHOT = `
   local result = {}
-  ${forEachKey(`result[#result + 1] = { database, key, math.max(0, deadline), redis.call('DUMP', key) }`)}
+  ${forEachKey('keys', `result[#result + 1] = { database, key, math.max(0, deadline), redis.call('DUMP', key) }`)}
   return result`;

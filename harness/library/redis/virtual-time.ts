@@ -1,15 +1,10 @@
 // The Lua code that makes a real Redis follow the simulation's clock and seed. It stands before each of the user's
 // scripts, and replaces `redis.call` there. A plain command that depends on time or chance runs as a script, too, so
 // both get the same treatment.
-//
-// The server can't be told what time it is. So a key's deadline is stored `FUTURE_MS` later than its virtual date,
-// where the real clock never gets. Redis still keeps, moves and clears deadlines by its own rules, and we delete a key
-// when the virtual clock has passed its deadline.
 import { EPOCH_MS } from '../stand-ins/stand-ins.ts';
+import { DEADLINES } from './deadlines.ts';
+import type { Dialect } from './dialect.ts';
 import { SCANS } from './scans.ts';
-
-/** About 300 years. */
-export const FUTURE_MS = 1e13;
 
 /** A script's error begins with this if the script has called a command that can't be simulated. */
 export const REFUSAL = 'KATA_REFUSES';
@@ -19,9 +14,16 @@ export const RANDOM_COMMANDS = [
   'RANDOMKEY',
   'HRANDFIELD',
   'ZRANDMEMBER',
+  'VRANDMEMBER',
   'LASTSAVE',
   'INFO',
+];
+
+/** The commands that are known to set a deadline which we don't translate. */
+export const REAL_DEADLINE_COMMANDS = [
   'RESTORE',
+  'RESTORE-ASKING',
+  'XIDMPRECORD',
   'HEXPIRE',
   'HPEXPIRE',
   'HEXPIREAT',
@@ -30,6 +32,7 @@ export const RANDOM_COMMANDS = [
   'HSETEX',
 ];
 
+/** `whole` is as strict as the server, for which `60.00`, `+60` and `060` are no integers. */
 const HELPERS = `
   local real = redis
   local now, seed, paging = string.match(table.remove(ARGV), '(%d+) (%d+) (%a+)')
@@ -38,42 +41,17 @@ const HELPERS = `
   now = tonumber(now)
   math.randomseed(tonumber(seed))
   local function digits(n) return string.format('%.0f', n) end
-  local function whole(word) local n = tonumber(word) return n and n == math.floor(n) and n end
+  local function whole(value)
+    if type(value) == 'string' and value ~= '0' and not string.find(value, '^%-?[1-9]%d*$') then return nil end
+    local n = tonumber(value)
+    return n and n == math.floor(n) and math.abs(n) <= 2 ^ 63 and n
+  end
+  local function isAmong(name, names) return string.find(names, ' ' .. name .. ' ', 1, true) end
+  local function refuse(name) error('${REFUSAL} <' .. name .. '>', 0) end
   local function word(args, at) return string.upper(tostring(args[at])) end
   local function run(args) return real.call(unpack(args)) end
   local function sorted(list) table.sort(list) return list end
   local on = {}`;
-
-/** Every deadline becomes an absolute one. An argument that's no valid time is left for the server to complain about. */
-const DEADLINES = `
-  local function stored(date) return date > now and digits(date + ${FUTURE_MS}) or '1' end
-  local units = { EX = { 1000, now }, PX = { 1, now }, EXAT = { 1000, 0 }, PXAT = { 1, 0 } }
-  local function expire(unit) return function(args)
-    local n = whole(args[3])
-    if n then args[1], args[3] = 'PEXPIREAT', stored(n * units[unit][1] + units[unit][2]) end
-    return run(args)
-  end end
-  on.EXPIRE, on.PEXPIRE, on.EXPIREAT, on.PEXPIREAT = expire('EX'), expire('PX'), expire('EXAT'), expire('PXAT')
-  local function withOptionsFrom(first) return function(args)
-    for at = first, #args - 1 do
-      local unit, n = units[word(args, at)], whole(args[at + 1])
-      if unit and n and n > 0 then args[at], args[at + 1] = 'PXAT', stored(n * unit[1] + unit[2]) end
-    end
-    return run(args)
-  end end
-  on.SET, on.GETEX = withOptionsFrom(4), withOptionsFrom(3)
-  local function setWith(unit) return function(args)
-    if #args ~= 4 or (whole(args[3]) or 0) <= 0 then return run(args) end
-    return on.SET({ 'SET', args[2], args[4], unit, args[3] })
-  end end
-  on.SETEX, on.PSETEX = setWith('EX'), setWith('PX')
-  local function readDeadline(unit) return function(args)
-    if #args ~= 2 then return run(args) end
-    local date = real.call('PEXPIRETIME', args[2])
-    return date < 0 and date or math.floor((date - ${FUTURE_MS} - units[unit][2]) / units[unit][1] + 0.5)
-  end end
-  on.TTL, on.PTTL, on.EXPIRETIME, on.PEXPIRETIME = readDeadline('EX'), readDeadline('PX'), readDeadline('EXAT'), readDeadline('PXAT')
-  on.TIME = function() return { digits(math.floor(now / 1000)), digits(now % 1000 * 1000) } end`;
 
 /** The order of a hash table differs from server to server, so such replies are sorted, and chance comes from the seed. */
 const ORDER = `
@@ -183,16 +161,26 @@ const STREAMS = `
   end`;
 
 const CALLS = `
-  for name in string.gmatch('${RANDOM_COMMANDS.join(' ')}', '%S+') do
-    on[name] = function() error('${REFUSAL} ' .. name, 0) end
+  local function runUnfamiliar(args)
+    local reply = run(args)
+    refuseRealDeadlines(word(args, 1), args)
+    return reply
+  end
+  local function findHandler(given)
+    local name = string.upper(tostring(given))
+    if on[name] == nil then
+      if isAmong(name, refused) then refuse(name) end
+      on[name] = not isAmong(name, familiar) and runUnfamiliar
+    end
+    return on[name]
   end
   local function call(name, ...)
-    local handler = on[string.upper(tostring(name))]
+    local handler = findHandler(name)
     if handler then return handler({ name, ... }) end
     return real.call(name, ...)
   end
   local function protectedCall(name, ...)
-    if not on[string.upper(tostring(name))] then return real.pcall(name, ...) end
+    if not findHandler(name) then return real.pcall(name, ...) end
     local hasWorked, result = pcall(call, name, ...)
     if hasWorked then return result end
     if type(result) == 'table' then return result end
@@ -201,17 +189,20 @@ const CALLS = `
   end
   return setmetatable({ call = call, pcall = protectedCall }, { __index = real })`;
 
-/** It's one line, so that the line numbers in a script's errors stay right. */
-const PRELUDE =
-  `local redis = (function() ${HELPERS}${DEADLINES}${ORDER}${SCANS}${STREAMS}${CALLS} end)() `.replaceAll(
-    /\s+/g,
-    ' ',
-  );
+/** The prelude is one line, so that the line numbers in a script's errors stay right. */
+function writePrelude({ familiar, takingDeadlines, hasServerAlias }: Dialect): string {
+  const refused = [...RANDOM_COMMANDS, ...REAL_DEADLINE_COMMANDS, ...takingDeadlines];
+  return `local redis = (function()
+    local familiar = ' ${[...familiar].toSorted().join(' ')} '
+    local refused = ' ${refused.toSorted().join(' ')} '
+    ${HELPERS}${DEADLINES}${ORDER}${SCANS}${STREAMS}${CALLS}
+  end)() ${hasServerAlias ? 'local server = redis' : ''}; `.replaceAll(/\s+/g, ' ');
+}
 
 /** A script that takes `contextOf` as one more argument, and sees virtual time. A first line with flags stays first. */
-export function inVirtualTime(script: string): string {
+export function inVirtualTime(script: string, dialect: Dialect): string {
   const [flags = ''] = /^#!.*\n/.exec(script) ?? [];
-  return flags + PRELUDE + script.slice(flags.length);
+  return flags + writePrelude(dialect) + script.slice(flags.length);
 }
 
 /** The last argument of such a script: the virtual date in ms, a seed between 0 and 1, and whether scans have pages. */
@@ -226,5 +217,5 @@ export function contextOf(nowMs: number, seed: number, pagesScans = false): stri
 export const TIMED_COMMANDS = new Set(
   `EXPIRE PEXPIRE EXPIREAT PEXPIREAT SET GETEX SETEX PSETEX TTL PTTL EXPIRETIME PEXPIRETIME TIME KEYS SMEMBERS SINTER
   SUNION SDIFF SORT SORT_RO SCAN SSCAN HSCAN ZSCAN SRANDMEMBER SPOP
-  XADD XREADGROUP XPENDING XCLAIM XAUTOCLAIM`.split(/\s+/),
+  MSETEX INCREX XADD XREADGROUP XPENDING XCLAIM XAUTOCLAIM`.split(/\s+/),
 );
