@@ -58,8 +58,11 @@ export function blockingIn(command: Command): Blocking | undefined {
     blocking = { timeoutMs: Number(command[1]) * 1_000, attempt: command };
   if (/^XREAD(GROUP)?$/.test(name)) {
     const at = optionAt(command, 'BLOCK');
-    if (at > 0)
-      blocking = { timeoutMs: Number(command[at + 1]), attempt: command.toSpliced(at, 2) };
+    if (at > 0 && /^(0|[1-9]\d*)$/.test(command[at + 1] ?? '')) {
+      const attempt = command.toSpliced(at, 2);
+      // If the option is repeated, the last one counts.
+      blocking = blockingIn(attempt) ?? { timeoutMs: Number(command[at + 1]), attempt };
+    }
   }
   return blocking && Number.isFinite(blocking.timeoutMs) && blocking.timeoutMs >= 0
     ? blocking
@@ -83,9 +86,15 @@ export function mayScan(name: string): boolean {
 }
 
 /** The position of an option of XREAD or XREADGROUP, or -1. The names of a group and a consumer are no options. */
-export function optionAt(command: Command, option: 'BLOCK' | 'STREAMS'): number {
-  const first = nameOf(command) === 'XREADGROUP' ? 4 : 1;
-  const find = (word: string) =>
-    command.findIndex((each, at) => at >= first && each.toUpperCase() === word);
-  return find(option) <= find('STREAMS') ? find(option) : -1;
+export function optionAt(
+  command: Command,
+  option: 'BLOCK' | 'CLAIM' | 'GROUP' | 'STREAMS',
+): number {
+  for (let at = 1; at < command.length; at++) {
+    const word = command[at]!.toUpperCase();
+    if (word === option) return at;
+    if (word === 'STREAMS') break;
+    if (word === 'GROUP') at += 2;
+  }
+  return -1;
 }

@@ -54,6 +54,7 @@ export class RedisSession implements SocketEnd {
   /** The commands since MULTI. They're kept until EXEC, so that they see the time of that. */
   #transaction: Command[] | undefined;
   #settings = DEFAULT_SETTINGS;
+  #claimTimer: ReturnType<typeof setTimeout> | undefined;
   #output = '';
   #isClosed = false;
 
@@ -92,13 +93,15 @@ export class RedisSession implements SocketEnd {
     const { blocked } = this;
     if (blocked === undefined) return;
     const reply = this.#attempt(blocked.attempt);
-    if (!NIL.test(reply)) this.unblock(reply);
+    if (NIL.test(reply)) this.#planClaim(blocked);
+    else this.unblock(reply);
   }
 
   /** Answers the blocked command, and goes on with the commands behind it. */
   unblock(reply: string): void {
     const { attempt } = this.blocked!;
     this.blocked = undefined;
+    clearTimeout(this.#claimTimer);
     this.say(reply);
     this.#server.hasRun([attempt]);
     this.#proceed();
@@ -157,6 +160,28 @@ export class RedisSession implements SocketEnd {
     }
     this.blocked = { ...blocking, nil: this.#isResp3 ? '_\r\n' : '*-1\r\n' };
     this.#server.block(this);
+    this.#planClaim(blocking);
+  }
+
+  /** A blocked XREADGROUP with CLAIM is also served as soon as a pending entry has been idle for long enough. */
+  #planClaim({ attempt }: Blocking): void {
+    const claimAt = nameOf(attempt) === 'XREADGROUP' ? optionAt(attempt, 'CLAIM') : -1;
+    if (claimAt < 0) return;
+    const group = attempt[optionAt(attempt, 'GROUP') + 1]!;
+    const keysAndIds = attempt.slice(optionAt(attempt, 'STREAMS') + 1);
+    const questions = keysAndIds
+      .slice(0, keysAndIds.length / 2)
+      .map(
+        (key) =>
+          this.#translate(['XPENDING', key, group, '-', '+', `${Number.MAX_SAFE_INTEGER}`]).command,
+      );
+    const waitsMs = this.#send(questions)
+      .flatMap(({ items = [] }) => items)
+      .map(({ items }) => Number(attempt[claimAt + 1]) - Number(items![2]!.text))
+      .filter((ms) => ms > 0);
+    clearTimeout(this.#claimTimer);
+    const entryBecomesIdle = () => this.#server.work(() => this.retry());
+    if (waitsMs.length > 0) this.#claimTimer = setTimeout(entryBecomesIdle, Math.min(...waitsMs));
   }
 
   /** Runs one command without letting the real server wait, and returns the client's reply. */
@@ -253,6 +278,8 @@ export class RedisSession implements SocketEnd {
     if (timed === command) return { command: this.subscriptions.follow(command) };
     // Within a script, the server has other words for an unknown command, and for a wrong number of arguments.
     if (store.findRejection(command)) return { command };
+    // A valid BLOCK has been removed by now. Redis 7.0 wouldn't tell a script what's wrong with this one.
+    if (name === 'XREADGROUP' && optionAt(command, 'BLOCK') > 0) return { command };
     return {
       command: timed,
       reply: (real) => {

@@ -1,10 +1,10 @@
 // The Lua code that makes a real Redis follow the simulation's clock and seed. It stands before each of the user's
 // scripts, and replaces `redis.call` there. A plain command that depends on time or chance runs as a script, too, so
 // both get the same treatment.
-import { EPOCH_MS } from '../stand-ins/stand-ins.ts';
 import { DEADLINES } from './deadlines.ts';
 import type { Dialect } from './dialect.ts';
 import { SCANS } from './scans.ts';
+import { STREAMS } from './streams.ts';
 
 /** A script's error begins with this if the script has called a command that can't be simulated. */
 export const REFUSAL = 'KATA_REFUSES';
@@ -73,91 +73,6 @@ const ORDER = `
     local picked = on.SRANDMEMBER(args)
     for _, member in ipairs(args[3] and picked or { picked or nil }) do real.call('SREM', args[2], member) end
     return picked
-  end`;
-
-/**
- * A stream's ids come from the virtual clock. The server only tells how long ago it delivered an entry, by its real
- * clock. So we set that moment ourselves, with a real second for each virtual ms, and get it back exactly by rounding.
- */
-const STREAMS = `
-  on.XADD = function(args)
-    local at = 3
-    while true do
-      local option = word(args, at)
-      if option == 'MAXLEN' or option == 'MINID' then at = at + (string.match(word(args, at + 1), '^[~=]$') and 3 or 2)
-      elseif option == 'LIMIT' then at = at + 2
-      elseif option == 'NOMKSTREAM' then at = at + 1
-      else break end
-    end
-    if args[at] ~= '*' then return run(args) end
-    args[at] = digits(now) .. '-*'
-    local id = real.pcall(unpack(args))
-    if type(id) ~= 'table' then return id end
-    local info = real.pcall('XINFO', 'STREAM', args[2])
-    for i = 1, #info, 2 do
-      if info[i] == 'last-generated-id' then args[at] = string.match(info[i + 1], '%d+') .. '-*' end
-    end
-    return run(args)
-  end
-  local function stamp(date) return digits(math.max(0, date - ${EPOCH_MS - 1e8}) * 1000) end
-  local function pending(key, group, from, to, consumer)
-    local time = real.call('TIME')
-    local entries = real.call('XPENDING', key, group, from, to, ALL, unpack({ consumer }))
-    for _, entry in ipairs(entries) do
-      local delivered = math.floor(time[1] + time[2] / 1e6 - entry[3] / 1000 + 0.5) + ${EPOCH_MS - 1e8}
-      entry[3] = math.max(0, now - delivered)
-    end
-    return entries
-  end
-  on.XREADGROUP = function(args)
-    local streams = run(args)
-    for _, stream in ipairs(streams or {}) do
-      for _, entry in ipairs(stream[2]) do
-        if entry[2] then real.call('XCLAIM', stream[1], args[3], args[4], 0, entry[1], 'TIME', stamp(now), 'JUSTID') end
-      end
-    end
-    return streams
-  end
-  on.XPENDING = function(args)
-    local at = word(args, 4) == 'IDLE' and 6 or 4
-    local minIdle, count, found = at == 6 and whole(args[5]) or 0, whole(args[at + 2]), {}
-    if not count then return run(args) end
-    for _, entry in ipairs(pending(args[2], args[3], args[at], args[at + 1], args[at + 3])) do
-      if entry[3] >= minIdle and #found < count then found[#found + 1] = entry end
-    end
-    return found
-  end
-  on.XCLAIM = function(args)
-    local minIdle, date = whole(args[5]), now
-    if not minIdle or #args < 6 then return run(args) end
-    local claim, at = { 'XCLAIM', args[2], args[3], args[4], '0', '0-0' }, 6
-    while string.match(word(args, at), '^%d') do
-      local entry = pending(args[2], args[3], args[at], args[at])[1]
-      if not entry or entry[3] >= minIdle then claim[#claim + 1] = args[at] end
-      at = at + 1
-    end
-    for i = at, #args do
-      if word(args, i) == 'IDLE' then date = now - args[i + 1] elseif word(args, i) == 'TIME' then date = tonumber(args[i + 1]) end
-      claim[#claim + 1] = args[i]
-    end
-    claim[#claim + 1] = 'TIME' claim[#claim + 1] = stamp(date)
-    return run(claim)
-  end
-  on.XAUTOCLAIM = function(args)
-    local minIdle, count, claimed, deleted, justId = whole(args[5]), 100, {}, {}, nil
-    if not minIdle or #args < 6 then return run(args) end
-    for at = 7, #args do
-      if word(args, at) == 'COUNT' then count = tonumber(args[at + 1]) elseif word(args, at) == 'JUSTID' then justId = 'JUSTID' end
-    end
-    for nth, entry in ipairs(pending(args[2], args[3], args[6], '+')) do
-      local id = entry[1]
-      if #claimed + #deleted >= count or pagesScans and nth > 10 * count then return { id, claimed, deleted } end
-      if entry[3] >= minIdle or #real.call('XRANGE', args[2], id, id) == 0 then
-        local found = run({ 'XCLAIM', args[2], args[3], args[4], '0', id, 'TIME', stamp(now), justId })[1]
-        if found then claimed[#claimed + 1] = found else deleted[#deleted + 1] = id end
-      end
-    end
-    return { '0-0', claimed, deleted }
   end`;
 
 const CALLS = `
