@@ -245,7 +245,8 @@ export class RedisSession implements SocketEnd {
       const error = script === undefined ? undefined : store.load(script, sha);
       if (error) return answer(error.raw);
       if (script !== undefined) scripts.add(sha);
-      if (!scripts.has(sha)) return answer('-NOSCRIPT No matching script. Please use EVAL.\r\n');
+      // No script has this hash, so the server says NOSCRIPT in its own words.
+      if (!scripts.has(sha)) return { command: ['EVALSHA', '0'.repeat(40), '0'] };
       if (name === 'SCRIPT LOAD') return answer(encodeText(sha));
       const wrapped = store.wrappedShaOf(sha)!;
       return {

@@ -91,7 +91,8 @@ export class RedisStore {
     if (this.#accepted.has(shape)) return undefined;
     const [, reply] = this.send([ASIDE, [['MULTI'], command, ['DISCARD']]])[0]!;
     if (reply!.type === '-') return reply!.raw;
-    this.#accepted.add(shape);
+    // These two have subcommands that aren't part of their names.
+    if (!/^(COMMAND|CLUSTER) /.test(shape)) this.#accepted.add(shape);
     return undefined;
   }
 

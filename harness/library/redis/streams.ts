@@ -9,7 +9,7 @@ const LAST_ID = '18446744073709551615-18446744073709551615';
 /**
  * A stream's ids come from the virtual clock. The server only tells how long ago it delivered an entry, by its real
  * clock. So we set that moment ourselves, with a real second for each virtual ms, and get it back exactly by rounding.
- * An entry that XNACK has released has the idle time -1, and anybody may claim it.
+ * An entry that XNACK has released counts as delivered at the date 0, for which XPENDING shows the idle time -1.
  *
  * An option of XADD that we don't know, such as IDMP, is refused if the server takes it, since it hides the id from us.
  */
@@ -34,14 +34,15 @@ export const STREAMS = `
     end
     return run(args)
   end
-  local function stamp(date) return digits(math.max(0, date - ${EARLIEST_MS}) * 1000) end
+  local function stamp(date) return digits(math.max(1, date - ${EARLIEST_MS}) * 1000) end
   local function readRealClock()
     local time = real.call('TIME')
     return time[1] * 1000 + time[2] / 1000
   end
   local function toVirtualIdle(idle, realNow)
     if idle <= 0 then return idle end
-    return math.max(0, now - math.floor((realNow - idle) / 1000 + 0.5) - ${EARLIEST_MS})
+    local seconds = math.floor((realNow - idle) / 1000 + 0.5)
+    return seconds == 0 and now or math.max(0, now - seconds - ${EARLIEST_MS})
   end
   local function isIdle(entry, minIdle) return entry[3] < 0 or entry[3] >= minIdle end
   local function pending(key, group, from, to, consumer)
