@@ -19,7 +19,7 @@ export const DESCRIBE_DIALECT = `
     local since = tonumber(string.match(text, '"since","(%d+%.%d+)') or '')
     if since and since <= 7 and not string.find(text, '"group","module"', 1, true) then
       familiar[#familiar + 1] = name
-    elseif string.find(text, '"type","unix%-time"') or string.find(text, '"token","[EP]X"') then
+    elseif string.find(text, '"name","[%a-]*seconds"') or string.find(text, '"token","[EP]X"') then
       takingDeadlines[#takingDeadlines + 1] = name
     end
   end
