@@ -39,6 +39,8 @@ export interface SessionHost {
 interface Translation {
   readonly command: Command;
   readonly reply?: (real: RespValue) => string;
+  /** The reply, if we know it without the server. Then `command` only holds its place within a transaction. */
+  readonly answer?: string;
 }
 
 export class RedisSession implements SocketEnd {
@@ -187,10 +189,11 @@ export class RedisSession implements SocketEnd {
   /** Runs one command without letting the real server wait, and returns the client's reply. */
   #attempt(command: Command): string {
     const translation = this.#translate(command);
+    if (translation.answer !== undefined) return translation.answer;
     if (mayBlock(nameOf(command)) && !this.#isOnlyListening)
       return this.#server.store.runWithoutWaiting(command, this.#settings).raw;
     const replies = this.#send([translation.command]);
-    return replies.map((reply) => translation.reply?.(reply) ?? reply.raw).join('');
+    return replies.map((reply) => toClientReply(translation, reply)).join('');
   }
 
   /** Runs commands as a transaction, and returns the reply to its EXEC. */
@@ -209,7 +212,7 @@ export class RedisSession implements SocketEnd {
     const { items, raw } = replies.at(-1)!;
     if (items === undefined) return raw;
     const queued = translations.filter((_, at) => replies[at + 1]!.raw === QUEUED);
-    return `*${items.length}\r\n${items.map((item, at) => queued[at]!.reply?.(item) ?? item.raw).join('')}`;
+    return `*${items.length}\r\n${items.map((item, at) => toClientReply(queued[at]!, item)).join('')}`;
   }
 
   #send(commands: readonly Command[]): readonly RespValue[] {
@@ -220,7 +223,7 @@ export class RedisSession implements SocketEnd {
     const name = nameOf(command);
     const { store, scripts } = this.#server;
     const [, first = '', ...rest] = command;
-    const answer = (raw: string): Translation => ({ command: ['PING'], reply: () => raw });
+    const answer = (raw: string): Translation => ({ command: ['PING'], answer: raw });
     if (name === 'AUTH' || name === 'CLIENT SETINFO') return answer(OK);
     if (name === 'INFO') return answer(encodeText(store.info));
     if (name === 'CLIENT ID') return answer(`:${this.id}\r\n`);
@@ -318,6 +321,10 @@ export class RedisSession implements SocketEnd {
     this.#carrier.close();
     this.#server.forget(this);
   }
+}
+
+function toClientReply({ answer, reply }: Translation, real: RespValue): string {
+  return answer ?? reply?.(real) ?? real.raw;
 }
 
 /** Undoes what differs because a command ran as a script: the lack of sets, maps and doubles. */
