@@ -1,7 +1,7 @@
 /* oxlint-disable typescript/no-explicit-any -- The kata doesn't install ioredis, so it doesn't have its types. */
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdirSync, readdirSync, watch } from 'node:fs';
+import { mkdirSync, readdirSync, watch, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
@@ -20,6 +20,7 @@ let project: Folder;
 let library: typeof Library;
 let IoRedis: any;
 let Redis: RedisClass;
+const SERVER = process.env['REDIS_SERVER'] || 'redis-server';
 const ONCE = { runs: 1, storms: 0, durationMs: 700_000 };
 const ignore = () => {};
 const sleep = (virtualMs: number) => new Promise((resolve) => setTimeout(resolve, virtualMs));
@@ -67,6 +68,22 @@ const script =
     ]);
   };
 
+const makeNames = (length: number) => Array.from({ length }, (_, nth) => `item:${nth}`);
+
+/** Follows a cursor to its end, and returns the pages. */
+async function readPages(
+  scan: (cursor: number) => Promise<[string, string[]]>,
+): Promise<string[][]> {
+  const pages = [];
+  let cursor = 0;
+  do {
+    const [next, page] = await scan(cursor);
+    pages.push(page);
+    cursor = Number(next);
+  } while (cursor !== 0);
+  return pages;
+}
+
 /** Works whose results don't depend on time or chance, so the simulation has to give those of a plain redis-server. */
 const ALIKE: Record<string, Work> = {
   'strings, hashes, lists and errors':
@@ -86,6 +103,75 @@ const ALIKE: Record<string, Work> = {
   transactions: script(
     'MULTI; SET a 1 EX 1000; TTL a; BLPOP l 0; EXEC; MULTI; INCR a; DISCARD; GET a; EXEC',
   ),
+  'malformed deadlines':
+    script(`SET a 1 EX 60.00; SET a 1 EX 060; SET a 1 PX 1e5; SET a 1 EX +5; SET a 1 EX 0x10
+    SET a 1 EX 5 PX 5000; SET a 1 EX 5 KEEPTTL; SET a 1 EX 5 EX; SETEX a 1.0 x; SETEX a 9223372036854775807 x; EXISTS a
+    SET a 1 EX x EX 1000; TTL a; GETEX a EX 5 PXAT 5; GETEX a EX 5 PERSIST; EXPIRE a 5.0; EXPIRE a 5 NX XX; TTL a b
+    EXPIRE a 9223372036854775807; PEXPIRE a 99999999999999999999; PEXPIREAT a 9223372036854775807; GET a; TIME now`),
+  'the deadlines of newer servers':
+    script(`MSETEX 2 a 1 EX 5 NX EX 1000; TTL a; GET EX; MSETEX 1 a 1 EX 5 PX 5; MSETEX x a 1
+    INCREX n EX 1000; INCREX n BYFLOAT 1.5 EX 2000 ENX; TTL n; INCREX n EX 1.0; SET b EX; SET b 2 IFEQ EX EX 1000; TTL b
+    EVAL return(server.call('set','c',1,'ex',1000)) 0; TTL c; DELEX a; DELIFEQ b 2`),
+  'malformed commands for streams and sets':
+    script(`XADD s 1-1 a 1; XGROUP CREATE s g 0; XREADGROUP COUNT 1 GROUP g block STREAMS s >
+    XREAD BLOCK 1.5 STREAMS s 0; XREADGROUP GROUP g a BLOCK -1 STREAMS s >; XREAD BLOCK 0 BLOCK 1 STREAMS s $; XADD s NOSUCH * a 1
+    XPENDING s g IDLE x - + 1; XPENDING s g - + 1.0; XCLAIM s g a 0 1-1 IDLE x; XCLAIM s g a 0 1-1 IDLE; XCLAIM s g a 0.0 1-1
+    XCLAIM s none a 0 1-1; XAUTOCLAIM s g a 0 0 COUNT 0; XAUTOCLAIM s g a 0 0 NOSUCH; XAUTOCLAIM s g a 0 x
+    SADD t a; SPOP t 1.0; SPOP t 1 2; SRANDMEMBER t 01; SRANDMEMBER s; BLPOP t`),
+  'the streams of newer servers':
+    script(`XADD s 1-1 a 1; XGROUP CREATE s g 0; XREADGROUP GROUP g ada CLAIM 600000 STREAMS s >
+    XREADGROUP GROUP g bob CLAIM 600000 STREAMS s >; XREADGROUP GROUP g bob CLAIM 1.0 STREAMS s >; XNACK s g FAIL IDS 1 1-1
+    XPENDING s g IDLE 600000 - + 1; XAUTOCLAIM s g bob 600000 0`),
+  'malformed transactions':
+    script(`MULTI; SET a 1; WATCH a; TTL a; EXEC; MULTI; MULTI; INCR a; EXEC; MULTI; INCR a; EXPIRE a; EXEC
+    MULTI; NOSUCH; EXEC; MULTI; EVAL x; EXEC; MULTI; XGROUP NOSUCH; DISCARD; MULTI x; MULTI; DISCARD x; EXEC; MULTI; INCR a; EXEC x; GET a`),
+  'a watch that outlasts blocking commands':
+    script(`SELECT 2; SELECT 99; ZADD z 1.5 x; WATCH a; BZPOPMIN z 1; BLPOP l 0.01; WAIT 0 1
+    SET a 1; MULTI; SET a 2; EXEC; GET a`),
+  'malformed and small scans':
+    script(`SELECT 1; SCAN 0; SCAN; SCAN x; SCAN 0 COUNT 0; SCAN 0 COUNT 1.0; SCAN 0 MATCH; SCAN 0 TYPE nosuch
+    HSET h z 1 a 2; HSCAN h 0 COUNT 1; HSCAN h 0 NOVALUES; HSCAN h 0 TYPE hash; SSCAN h 0; SSCAN none 0 COUNT; ZADD z 2 a 1.5 b
+    ZSCAN z 0 COUNT 1; ZSCAN z 0 NOSCORES; SADD s 1 2 3; SSCAN s 0 COUNT 1; SCAN 0 TYPE zset COUNT 1000`),
+  async 'scans of large collections'(connect) {
+    const redis = connect();
+    const names = makeNames(600);
+    await redis.hset(
+      'h',
+      names.flatMap((name, nth) => [name, nth]),
+    );
+    await redis.hset(
+      'long',
+      makeNames(300).flatMap((name) => [name, name.repeat(10)]),
+    );
+    await redis.zadd(
+      'z',
+      names.flatMap((name, nth) => [nth, name]),
+    );
+    await redis.sadd('s', names);
+    const results = [];
+    for (const line of [
+      'HSCAN h',
+      'HSCAN long',
+      'ZSCAN z',
+      'SSCAN s',
+      'HSCAN h NOVALUES',
+      'ZSCAN z NOSCORES',
+    ]) {
+      const [name, key, ...options] = line.split(' ');
+      const scan = (cursor: number) =>
+        redis.call(name, key, cursor, ...options, 'MATCH', '*7', 'COUNT', 50);
+      const pages = await readPages(scan).catch(({ message }) => [[message]]);
+      results.push([line, pages.length > 1, new Set(pages.flat())]);
+    }
+    return results;
+  },
+  async 'the cursor of XAUTOCLAIM'(connect) {
+    const redis = connect();
+    for (let id = 1; id <= 12; id++) await redis.xadd('s', id, 'a', 1);
+    await redis.xgroup('CREATE', 's', 'g', 0);
+    await redis.xreadgroup('GROUP', 'g', 'ada', 'STREAMS', 's', '>');
+    return redis.xautoclaim('s', 'g', 'bob', 600_000, 0, 'COUNT', 1);
+  },
   async 'a watched key that changes'(connect) {
     const [a, b] = [connect(), connect()];
     await a.watch('stock');
@@ -132,7 +218,7 @@ describe.runIf(hasRedis())('the built library, if Redis is installed', () => {
     library = load(NAME);
     IoRedis = load('ioredis');
     Redis = await library.redis({ seed: [['SET', 'seeded', 5, 'EX', 600]] });
-    plain = spawn('redis-server', ['--port', '0', '--unixsocket', 'plain', '--save', ''], {
+    plain = spawn(SERVER, ['--port', '0', '--unixsocket', 'plain', '--save', ''], {
       cwd: project.root,
     });
     for await (const line of plain.stdout!.iterator({ destroyOnReturn: false }))
@@ -154,6 +240,102 @@ describe.runIf(hasRedis())('the built library, if Redis is installed', () => {
       await connect().flushall();
       expect(await resultOf(work, { protocol })).toEqual(await work(connect));
     });
+  });
+
+  test.each<[string, (redis: any, cursor: number) => Promise<any>]>([
+    ['by itself', (redis, cursor) => redis.scan(cursor)],
+    ['within MULTI', async (redis, cursor) => (await redis.multi().scan(cursor).exec())[0][1]],
+    ['in a script', (redis, cursor) => redis.eval("return redis.call('scan', ARGV[1])", 0, cursor)],
+  ])('SCAN %s misses no key although each page is deleted', async (_, scan) => {
+    const pages: string[][] = await resultOf(async (connect) => {
+      const redis = connect();
+      await redis.mset(makeNames(34).flatMap((name) => [name, 1]));
+      return readPages(async (cursor) => {
+        const reply = await scan(redis, cursor);
+        await redis.del(reply[1]);
+        return reply;
+      });
+    });
+    expect(pages.map(({ length }) => length)).toEqual([10, 10, 10, 5]);
+    expect(new Set(pages.flat())).toEqual(new Set([...makeNames(34), 'seeded']));
+  });
+
+  test.each([
+    ['MATCH', 'job*'],
+    ['TYPE', 'list'],
+  ])('%s filters each page, so pages may be empty', async (option, value) => {
+    const pages: string[][] = await resultOf(async (connect) => {
+      const redis = connect();
+      await redis.mset(makeNames(28).flatMap((name) => [name, 1]));
+      await redis.rpush('jobs', 1);
+      return readPages((cursor) => redis.scan(cursor, option, value));
+    });
+    expect(pages.toSorted()).toEqual([[], [], ['jobs']]);
+  });
+
+  test.each([
+    [{}, [601, 601, 1_200]],
+    [{ pagesScans: true }, [10, 10, 20]],
+  ])('a kept run with %j gets first pages of the lengths %j', async (features, lengths) => {
+    let replies: [string, string[]][] = [];
+    const work: Work = async (connect) => {
+      const redis = connect();
+      const pairs = makeNames(600).flatMap((name) => [name, 1]);
+      await redis.mset(pairs);
+      replies = [await redis.scan(0), await redis.eval("return redis.call('scan', 0)", 0)];
+      await redis.hset('h', pairs);
+      replies.push(await redis.hscan('h', 0));
+    };
+    const calls = [{ id: 'app', method: 'work', atMs: 0 }];
+    const replay = { seed: 1, isStorm: false, durationMs: 5_000, calls, faults: [], ...features };
+    await library.fuzz(systemOf(work), { replay });
+    expect(replies.map(([, page]) => page.length)).toEqual(lengths);
+  });
+
+  test('an unknown command that sets a deadline is refused by name', async () => {
+    // Under another name, EXPIRE stands for a command of a future release.
+    const renaming = join(project.root, 'future-redis');
+    writeFileSync(renaming, `#!/bin/sh\nexec '${SERVER}' "$@" --rename-command EXPIRE LAPSE\n`, {
+      mode: 0o755,
+    });
+    vi.stubEnv('REDIS_SERVER', renaming);
+    onTestFinished(() => void vi.unstubAllEnvs());
+    const future = await library.redis({ seed: [['SET', 'a', 1]] });
+    onTestFinished(future.stop);
+    const send = (lines: string) =>
+      failureText(library.fuzz(systemOf(script(lines), {}, future), ONCE));
+    expect(await send('LAPSE a 600')).toContain('A client sent LAPSE, which fuzz refuses');
+    expect(await send('MULTI; GET a; LAPSE a 600; EXEC')).toContain('A client sent LAPSE, which');
+    expect(await send("EVAL redis.pcall('lapse','a',600) 0")).toContain('A script called LAPSE');
+    const seed = [
+      ['SET', 'a', 1],
+      ['LAPSE', 'a', 600],
+    ];
+    expect(await failureText(library.redis({ seed }))).toContain("can't have LAPSE");
+  });
+
+  test("Redis 8's options for streams follow the virtual clock, or are refused", async ({
+    skip,
+  }) => {
+    if (!`${await resultOf(script('COMMAND DOCS XADD'))}`.includes('IDMP')) skip();
+    const [sentMs, id, claimed] = await resultOf(
+      async (connect) => {
+        const redis = connect();
+        await redis.xgroup('CREATE', 's', 'g', '$', 'MKSTREAM');
+        const added = [Date.now(), await redis.xadd('s', 'KEEPREF', '*', 'a', 1)];
+        await redis.xreadgroup('GROUP', 'g', 'ada', 'STREAMS', 's', '>');
+        return [
+          ...added,
+          await redis.xreadgroup(...'GROUP g bob BLOCK 0 CLAIM 60000 STREAMS s >'.split(' ')),
+        ];
+      },
+      { protocol: 2 },
+    );
+    expect(id).toBe(`${sentMs + 10}-0`);
+    expect(claimed).toEqual([['s', [[id, ['a', '1'], 60_000, 1]]]]);
+    expect(await failureText(resultOf(script('XADD s IDMP p 1 * a 1')))).toContain(
+      'A client sent XADD IDMP',
+    );
   });
 
   test('keys expire in virtual time, also those of a script and of the seed', async () => {
@@ -288,6 +470,7 @@ describe.runIf(hasRedis())('the built library, if Redis is installed', () => {
       'A script called HRANDFIELD',
       (redis) => redis.eval("return redis.pcall('hrandfield', 'h')", 0),
     ],
+    ['A client sent EVAL, which', (redis) => redis.eval("_G.redis.call('setex', 'a', 600, 1)", 0)],
     ['A client sent CONFIG SET', (redis) => redis.config('SET', 'maxmemory', 1)],
     ['A client sent FCALL', (redis) => redis.multi().fcall('f', 0).exec()],
   ])('even if the client catches errors: %s', async (sentence, send) => {
