@@ -15,9 +15,9 @@ export const SETS_REAL_DEADLINE =
 /** Why a command with this name is refused, if it is. */
 export function whyRefused(name: string, { takingDeadlines }: Dialect): string | undefined {
   if (TIMED_COMMANDS.has(name)) return undefined;
-  if (REAL_DEADLINE_COMMANDS.includes(name) || takingDeadlines.has(name)) return SETS_REAL_DEADLINE;
   if (RANDOM_COMMANDS.includes(name) || READS_REAL_STATE.test(name))
     return "its result depends on the real server's chance, clock or state, so a run couldn't be repeated";
+  if (REAL_DEADLINE_COMMANDS.includes(name) || takingDeadlines.has(name)) return SETS_REAL_DEADLINE;
   if (CHANGES_SERVER.test(name)) return 'it changes the real server, or reaches beyond it';
   // The real server would take these for an attack, and close the connection.
   if (name === 'POST' || name === 'HOST:') return "that's HTTP, which Redis doesn't speak";

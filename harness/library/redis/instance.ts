@@ -77,7 +77,7 @@ export class RedisInstance implements SessionHost {
 
   /** The time and the seed for the next command, which has this name. */
   context(name: string): string {
-    const pagesScans = mayScan(name) && this.network.uses('pagesScans');
+    const pagesScans = mayScan(name) && this.network.features.uses('pagesScans');
     return contextOf(dateOf(this.machine), this.machine.random(), pagesScans);
   }
 
