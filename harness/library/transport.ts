@@ -5,15 +5,11 @@ import { CODES } from '../engine/simulator/trace.ts';
 import type { RunFeatures } from './features.ts';
 import type { ServiceMessage } from './service.ts';
 import { wasUnderWay } from './lost-bodies.ts';
+import { PARTITION_TIMEOUT_MS } from '../engine/simulator/connection-faults.ts';
 
 /** How long one end takes to learn of a broken connection: the time that a message takes. */
 export const NOTICE_MS = 10;
 
-/**
- * How long an end of a connection takes to notice a network partition. A kernel would try for minutes, and most runs
- * would end before it gave up.
- */
-const PARTITION_TIMEOUT_MS = 10_000;
 /** Linux waits at least this long before it sends a packet again, and twice as long each further time. */
 const FIRST_RETRY_MS = 200;
 /** The last try comes this long before the timeout, so that half of its message can still arrive before the error. */

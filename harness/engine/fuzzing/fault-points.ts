@@ -4,7 +4,12 @@ import type { FaultPlan } from '../faults/plan.ts';
 import { shapeOf } from '../faults/shape.ts';
 import type { AnySystem } from '../guarantee/system.ts';
 import { crashPoints, EFFECTS } from '../scripted/crashes.ts';
-import { databasesIn, faultNameOf, symptomsFor } from '../simulator/connection-faults.ts';
+import {
+  databasesIn,
+  faultNameOf,
+  symptomsFor,
+  PARTITION_TIMEOUT_MS,
+} from '../simulator/connection-faults.ts';
 import { CALM_LATENCY_MS } from '../simulator/network.ts';
 import type { Trace, TraceEvent } from '../simulator/trace.ts';
 
@@ -39,7 +44,9 @@ export function faultPoints(trace: Trace, system: AnySystem, maxFaultMs: number)
     ...messagesOf(trace).flatMap((sent) => connectionFaultsOf(sent, faults)),
     ...(faults.includes('delay') ? messagesOf(trace).map((sent) => delayOf(sent, delayMs)) : []),
     ...crashing.flatMap((id) => crashesOf(trace, id)),
-    ...(faults.includes('partition') && maxFaultMs >= CUT_MS ? messagesOf(trace).map(cutOf) : []),
+    ...(faults.includes('partition') && maxFaultMs >= CUT_MS
+      ? messagesOf(trace).map((sent) => cutOf(sent, maxFaultMs))
+      : []),
   ];
 }
 
@@ -119,12 +126,15 @@ function shutdownsOf(trace: Trace, process: string, downMs: number): FaultPoint[
 }
 
 /**
- * Cuts a message's link just when it would arrive. Unlike with a loss, a connection then times out, and isn't reset.
+ * Cuts a message's link just when it would arrive. A connection sends its message again, so its cut lasts until it times
+ * out, if faults may last that long.
  */
-function cutOf(sent: Sent): FaultPoint {
+function cutOf(sent: Sent, maxFaultMs: number): FaultPoint {
   const { from, to, at } = sent;
   const atMs = at + CALM_LATENCY_MS - CUT_MS / 2;
-  return { plan: [{ kind: 'cut', from, to, atMs, forMs: CUT_MS }], shape: shapeOfEffect(sent) };
+  const isOnConnection = symptomsFor(sent.message).length > 0;
+  const forMs = isOnConnection ? Math.min(PARTITION_TIMEOUT_MS, maxFaultMs) : CUT_MS;
+  return { plan: [{ kind: 'cut', from, to, atMs, forMs }], shape: shapeOfEffect(sent) };
 }
 
 /**

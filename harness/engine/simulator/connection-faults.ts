@@ -77,3 +77,9 @@ export function explainNeedsFuzz(name: ConnectionFaultName): string {
 
 const SYMPTOMS: readonly Symptom[] = ['hang', ...GATEWAY_STATUSES];
 const REQUEST_LINE = /^\S+ \//;
+
+/**
+ * How long an end of a connection takes to notice a network partition. A kernel would try for minutes, and most runs
+ * would end before it gave up.
+ */
+export const PARTITION_TIMEOUT_MS = 10_000;

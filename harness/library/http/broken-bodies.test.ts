@@ -44,7 +44,8 @@ async function outcomes(handler: () => Response, ...faults: FaultName[]) {
       ...system(handler, call, ...faults),
       eventually: (_, [first]) => first?.respondedAt !== undefined,
     },
-    faults.length > 0 ? FEW : ONE,
+    // The partitions of plain runs are too short to break a connection.
+    faults.includes('partition') ? { budget: 80 } : faults.length > 0 ? FEW : ONE,
   );
   return [...seen].filter((each) => !each.startsWith('fetch failed')).toSorted();
 }

@@ -6,9 +6,9 @@ import https from 'node:https';
 import net from 'node:net';
 import { text } from 'node:stream/consumers';
 import tls from 'node:tls';
-import { beforeAll, expect, test, vi } from 'vitest';
+import { beforeAll, describe, expect, test, vi } from 'vitest';
 import { failureOf, failureText } from '../failure-of.ts';
-import { fuzz, serve, Service, type System } from '../index.ts';
+import { fuzz, type KeptRun, serve, Service, type System } from '../index.ts';
 
 const log = vi.spyOn(console, 'log');
 beforeAll(() => void log.mockImplementation(() => {}));
@@ -234,4 +234,124 @@ test('a crash between the last bytes and the close still ends the connection', a
     http.createServer((req, res) => res.write('t', () => req.socket.destroy())).listen(80);
   const system = systemOf(start, () => get('http://server').catch(ignore), ['crash']);
   expect((await fuzz(system, { budget: 30 })).tried).not.toContain('never returned');
+});
+
+test('writes are split and joined, and a character may be cut in two', async () => {
+  const chunksOf = async () => {
+    const chunks = [];
+    for await (const chunk of net.connect(7000, 'server')) chunks.push(`${chunk}`);
+    return chunks.join('|');
+  };
+  expect(await outcomes(spell, chunksOf, 'duplicate')).toEqual([
+    'abcdef',
+    'ab|cd|ef',
+    'a|b|c|d|e|f',
+  ]);
+  const decodeEach = async () => {
+    let all = '';
+    for await (const chunk of (await fetch('http://server')).body!) all += Buffer.from(chunk);
+    return all.includes('café');
+  };
+  const menu = () => serve(() => new Response(`café${' and tea'.repeat(99)}`));
+  expect(await outcomes(menu, decodeEach, 'duplicate')).toEqual([false, true]);
+});
+
+test('a counterexample only has varied chunks if it needs them, and replays with them', async () => {
+  const readFirst = (isRight: (chunk: string) => boolean) =>
+    systemOf(spell, async () => {
+      const [chunk] = await once(net.connect(7000, 'server'), 'data');
+      if (!isRight(`${chunk}`)) throw new Error('a wrong chunk');
+    });
+  const unframed = readFirst((chunk) => chunk.length > 1);
+  const { run } = await failureOf(fuzz(unframed, { budget: 50 }));
+  expect(await failureText(fuzz(unframed, { replay: run }))).toContain(
+    'in 2 chunks of 1 and 1 bytes',
+  );
+  expect(await failureText(fuzz(unframed, { replay: { ...run, variesChunks: false } }))).toBe(
+    'passed',
+  );
+  const always = await failureOf(
+    fuzz(
+      readFirst(() => false),
+      { replay: run },
+    ),
+  );
+  expect(always.run).not.toHaveProperty('variesChunks');
+  expect(always.message).not.toContain('2 chunks');
+});
+
+/** A run in which the client works once. */
+const runWith = (faults: readonly object[], features: Partial<KeptRun>): { replay: KeptRun } => {
+  const calls = [{ id: 'client', method: 'work', atMs: 5 }];
+  return {
+    replay: {
+      seed: 1,
+      isStorm: false,
+      durationMs: 60_000,
+      calls,
+      faults,
+      splitsResponses: true,
+      ...features,
+    },
+  };
+};
+
+describe.each(Object.entries({ get, fetchText }))('for %s, a partition', (_, ask) => {
+  test.each([
+    ['of 9.9 s is a delay', 9_900, true, /^passed/],
+    ['of 11 s is a timeout', 11_000, true, /ETIMEDOUT|connect timeout/],
+    ['in a run of version 0.11.0 is always a timeout', 20, false, /ETIMEDOUT|connect timeout/],
+  ])('%s', async (_, forMs, retransmits, outcome) => {
+    const system = systemOf(
+      () => listen(80),
+      () => ask('http://server'),
+      ['partition'],
+    );
+    const cut = { kind: 'cut', from: 'client', to: 'server', atMs: 0, forMs };
+    expect(await failureText(fuzz(system, runWith([cut], { retransmits })))).toMatch(outcome);
+  });
+});
+
+describe('fetch', () => {
+  const twice = (gapMs: number) => async () => {
+    await fetchText('http://server');
+    await new Promise((resolve) => setTimeout(resolve, gapMs));
+    await fetchText('http://server');
+  };
+
+  // Node's server announces 5 s, and undici keeps a margin of 2 s.
+  test.each([
+    [2_900, true, 'open close'],
+    [3_100, true, 'open close open close'],
+    [2_900, false, 'open close open close'],
+  ])(
+    'after a pause of %i ms (reusesConnections: %s), the server sees: %s',
+    async (gapMs, reusesConnections, seen) => {
+      let events: string[] = [];
+      const start = () => {
+        events = [];
+        listen(80).on('connection', (socket) => {
+          events.push('open');
+          socket.on('close', () => events.push('close'));
+        });
+      };
+      await fuzz(systemOf(start, twice(gapMs)), runWith([], { reusesConnections }));
+      expect(events.join(' ')).toBe(seen);
+    },
+  );
+
+  test("loses the race with the server's idle timeout if its request is late", async () => {
+    const system = systemOf(() => listen(80), twice(2_000), ['delay']);
+    expect(await failureText(fuzz(system, { budget: 200 }))).toMatch(
+      /fetch failed.*came on a reused connection/,
+    );
+  });
+
+  test("doesn't use a connection again whose server has restarted", async () => {
+    const crash = { kind: 'crash', process: 'server', atMs: 500, downMs: 1 };
+    const system = systemOf(() => listen(80), twice(2_000), ['crash']);
+    expect(await failureText(fuzz(system, runWith([crash], { reusesConnections: true })))).toBe(
+      'passed',
+    );
+  });
 });

@@ -56,7 +56,11 @@ async function play({ server, client }: Scene, where: 'in Node' | 'in fuzz') {
   }
   const calls = { client: { run: [undefined] } };
   const system = { processes: { client: Client, server: Server }, calls, invariant: () => true };
-  await fuzz(system, { runs: 1, storms: 0 });
+  // This run lacks `variesChunks`, so small writes arrive whole, as they do on loopback.
+  const run = { id: 'client', method: 'run', atMs: 0 };
+  await fuzz(system, {
+    replay: { seed: 1, isStorm: false, durationMs: 6_000, calls: [run], faults: [] },
+  });
   return logs;
 }
 
