@@ -10,13 +10,17 @@ import { RuleBroken } from '../engine/simulator/rule-broken.ts';
 import { forgetBroken, running } from '../engine/simulator/running.ts';
 import type { Simulation } from '../engine/simulator/simulation.ts';
 import { handlerResults } from '../engine/simulator/thenable.ts';
-import { checkResource } from './outside.ts';
+import { checkResource, NATIVE_HASH } from './outside.ts';
 import type { PromiseOrigins } from './promise-origins.ts';
 import { emitUnhandledRejection } from './stand-ins/process.ts';
 import { ticks } from './stand-ins/stand-ins.ts';
 import { ForeignPromises } from './foreign-promises.ts';
 import { unhandledRejection, unheardErrorEvent } from './unhandled-rejection.ts';
-import { abandonPromise, isAbandonedWorkRunning } from './barrier/abandoned-work.ts';
+import {
+  abandonPromise,
+  isAbandonedWorkRunning,
+  abandonCallback,
+} from './barrier/abandoned-work.ts';
 
 /** The process that has made a promise. It's stored on the promise itself. */
 interface PromiseOwner {
@@ -79,10 +83,11 @@ export class Awaits {
     const resources = createHook({
       // Node 24 then skips its bookkeeping for each promise. Node 20 ignores the option.
       trackPromises: false,
-      init: (_id, type, _trigger, resource) => {
+      init: (id, type, _trigger, resource) => {
         if (type === 'PROMISE' || !isProcessRunning()) return;
         if (type === 'Microtask') this.#adoptMicrotask(resource as AsyncResource);
         else checkResource(type, resource);
+        if (NATIVE_HASH.test(type)) abandonCallback(id);
       },
     } as HookCallbacks).enable();
     return () => {

@@ -96,7 +96,7 @@ const HARMLESS = new Set([
   'ZLIB',
 ]);
 /** The packages bcrypt and argon2 name their work like this. */
-const NATIVE_HASH = /^(bcrypt|argon2):/;
+export const NATIVE_HASH = /^(bcrypt|argon2):/;
 /** V8's default of ten stack frames would end within Node or a package, before the user's line. */
 const STACK_FRAMES = 60;
 /** Patterns for Node's types of async resources, each with the words for an error message. */

@@ -22,6 +22,7 @@ import './tcp/node-http.ts';
 import './tcp/node-net.ts';
 import './tcp/node-tls.ts';
 import { refuseUndici } from './http/refuse-undici.ts';
+import { guardDrivers } from './postgres/divert-driver.ts';
 
 /** How to play a run for a report. Recording these details would be too slow for every run. */
 interface RunDetails {
@@ -83,6 +84,7 @@ export class Player {
   /** Starts tracking promises. Returns a function that stops that. */
   watch(): () => void {
     refuseUndici();
+    guardDrivers();
     const stop = this.#awaits.watch();
     return () => {
       TcpNetwork.current = undefined;

@@ -14,6 +14,7 @@ let load: NodeJS.Require;
 let library: typeof Library;
 let root: string;
 const log = vi.spyOn(console, 'log').mockImplementation(() => {});
+vi.spyOn(console, 'error').mockImplementation(() => {});
 
 beforeAll(async () => {
   ({ root } = await projectWithScripts('pg@8.23.1', 'ioredis@6.2.0', 'redis@6.4.0'));
@@ -202,6 +203,23 @@ test('a pool of pg may close an idle connection after a test', async () => {
   await pool.query('before');
   expect(await fuzzCall(ignore)).toBe('passed');
   await server.hears('X\0');
+});
+
+test("a full pool of pg doesn't keep a process's query until the test releases a client", async () => {
+  const server = await startRealServer('postgres');
+  onTestFinished(() => server.close());
+  const pool = new (load('pg').Pool)({
+    host: '127.0.0.1',
+    port: server.port,
+    user: 'test',
+    max: 1,
+  });
+  const held = await pool.connect();
+  expect(await fuzzCall(() => pool.query('secret'))).toMatch(NAMES_THE_CLIENT);
+  held.release();
+  await pool.query('after');
+  await pool.end();
+  expect(server.heard).not.toContain('secret');
 });
 
 const REAL_PID = process.pid;

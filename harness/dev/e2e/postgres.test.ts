@@ -443,7 +443,7 @@ describe.runIf(findPrograms())('the built library, if PostgreSQL is installed', 
     onTestFinished(() => open.end());
     const client = await open.connect();
     const wipe = () => client.query('delete from precious');
-    expect(await failureText(resultOf(wipe))).toContain('outlives its process');
+    expect(await failureText(resultOf(wipe))).toContain('a real connection to');
     expect(await failureText(library.postgres({ schema: wipe, url }))).toContain(
       "isn't the test's",
     );

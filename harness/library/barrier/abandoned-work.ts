@@ -27,6 +27,20 @@ export function abandonPromise(promise: MarkedPromise, test: OwningTest = { isOv
   promise.catch(() => {});
 }
 
+/** Keeps a native add-on's callback from running as ordinary code. It's known by the id of its async resource. */
+export function abandonCallback(asyncId: number): void {
+  const hook = createHook({
+    before(id) {
+      if (id === asyncId) leave = enterCrashedProcess();
+    },
+    after(id) {
+      if (id !== asyncId) return;
+      leaveCrashedProcess();
+      hook.disable();
+    },
+  }).enable();
+}
+
 export function isAbandonedWorkRunning(): boolean {
   return leave !== undefined;
 }
@@ -37,11 +51,13 @@ promiseHooks.createHook({
   before(promise: MarkedPromise) {
     if (promise[TEST]?.isOver) leave = enterCrashedProcess();
   },
-  after() {
-    leave?.();
-    leave = undefined;
-  },
+  after: leaveCrashedProcess,
 });
+
+function leaveCrashedProcess(): void {
+  leave?.();
+  leave = undefined;
+}
 
 /** Returns the function that leaves the process again. */
 function enterCrashedProcess(): () => void {

@@ -59,14 +59,19 @@ function wasReported({ address, findLine }: RealConnection): boolean {
 export function admitTraffic(connection: RealConnection): boolean {
   if (running.handler !== '') {
     // This fails the step when it ends. If it threw, the client could keep the command and send it later.
-    refusal(captureCallSite(), describeConnection(connection), OWN_CLIENT);
-    noteReported(connection);
+    refuseConnection(connection);
     return false;
   }
   if (isTestsOwnCode() || isAllowed(connection.address)) return true;
   if (stopped) stopped.set(connection.address, stopped.get(connection.address) ?? connection);
   else if (!wasReported(connection)) failAfterTest(explainStop(connection, 'after'));
   return false;
+}
+
+/** Fails the step of the running process, and returns the error. */
+export function refuseConnection(connection: RealConnection): Error {
+  noteReported(connection);
+  return refusal(captureCallSite(), describeConnection(connection), OWN_CLIENT);
 }
 
 export function isTestsOwnCode(): boolean {
@@ -99,7 +104,7 @@ export function describeConnection({ address, findLine }: RealConnection): strin
 }
 
 export function adviseOn({ address }: RealConnection): string {
-  return `If a process uses that client, make it in a field of the process, or load its module with isolate(). If none does, call allowRealConnection('${address}') before the test.`;
+  return `If a process uses that client, make it in a field of the process, or load its module with isolate(). If none does, move the simulated tests into a file of their own, or call allowRealConnection('${address}'), which lets all background traffic to that server through.`;
 }
 
 function explainStop(connection: RealConnection, when: 'during' | 'after'): string {
@@ -107,13 +112,15 @@ function explainStop(connection: RealConnection, when: 'during' | 'after'): stri
   return `A client tried to use ${describeConnection(connection)} in the background ${when} a simulated test. That may have been a process's command, so nothing was sent. ${adviseOn(connection)}`;
 }
 
-/** A test runner fails for an unhandled rejection. A plain script would end at once, before it has cleaned up. */
+/**
+ * A test runner fails for an unhandled rejection, but may only show it at its end, after a test has hung. A plain script
+ * would end at once, before it has cleaned up.
+ */
 function failAfterTest(sentence: string): void {
   const message = wrap(sentence, 80).join('\n');
-  if (process.listenerCount('unhandledRejection') > 0)
-    return void Promise.reject(new Error(message));
   console.error(message);
-  process.exitCode = 1;
+  if (process.listenerCount('unhandledRejection') > 0) void Promise.reject(new Error(message));
+  else process.exitCode = 1;
 }
 
 const SHARED = Symbol.for('kata.barrier');

@@ -19,6 +19,7 @@ import {
   isTestsOwnCode,
   type RealConnection,
   isInCharge,
+  refuseConnection,
 } from './barrier.ts';
 import { noteRequest } from './busy-connections.ts';
 import { adoptResource, captureUsersLine, dialedSockets, isClient } from './origins.ts';
@@ -60,6 +61,11 @@ function isGuarded(socket: Socket): boolean {
   // Without a handle, Node has an error of its own.
   if (!(socket as NodeSocket)._handle) return cutOff.has(socket);
   return running.handler !== '' || isClient(socket);
+}
+
+/** Refuses a process before its command gets into a client's queue, so that the client stays usable. */
+export function refuseRealSocket(socket: unknown): void {
+  if (socket instanceof Socket && isGuarded(socket)) throw refuseConnection(connectionOf(socket));
 }
 
 intercept(Socket.prototype, 'connect', (socket, args, proceed) => {

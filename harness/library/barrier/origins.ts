@@ -40,7 +40,30 @@ export function isBackgroundWork(): boolean {
 export function endRound(): void {
   current = { round: current.round + 1, isBackground: false, sites: [] };
   isWokenByBackground = false;
+  for (const event of ['beforeExit', 'exit']) moveListenersToBackground(event);
 }
+
+/** Many clients send their last batch when Node ends. */
+function moveListenersToBackground(event: string): void {
+  const emitter = process as NodeJS.EventEmitter;
+  for (const listener of emitter.rawListeners(event) as (() => void)[]) {
+    // The listener that mentions postRun is that of node:test, which runs a file's last `after` hooks.
+    const stays = backgroundListeners.has(listener) || `${listener}`.includes('.postRun(');
+    const inBackground = (...args: unknown[]) => {
+      const outer = current;
+      current = { ...outer, isBackground: true };
+      Reflect.apply(listener, process, args);
+      current = outer;
+    };
+    backgroundListeners.add(inBackground);
+    // All are added again, to keep their order. By the field `listener`, `off` still finds the original.
+    emitter
+      .off(event, listener)
+      .on(event, stays ? listener : Object.assign(inBackground, { listener }));
+  }
+}
+
+const backgroundListeners = new WeakSet<object>();
 
 /** Makes the callbacks of a socket's handle count as the running code, because they bring the answers to its request. */
 export function adoptResource(handle: object): void {
@@ -119,7 +142,7 @@ function enter(resource: object, isBackgroundIfOld: boolean): void {
 /** Whether a resource brings orders from outside, as a test runner's channel and a server of the test's own do. */
 function bringsNewWork(resource: object): boolean {
   const kind = resource.constructor?.name;
-  if (/^(MessagePort|Worker|Process|Signal|HTTPServerAsyncResource)$/.test(kind)) return true;
+  if (/^(MessagePort|Worker|Process|HTTPServerAsyncResource)$/.test(kind)) return true;
   if (!/^(TCP|TLSWrap|Pipe)$/.test(kind)) return false;
   const owner: object | undefined = privateField(resource, 'owner_symbol');
   return owner === undefined || 'listen' in owner || !isClient(owner as Socket);

@@ -120,17 +120,18 @@ test.for([fuzz, modelCheck])(
   },
 );
 
-test("a client's loop can't send after the test, and a plain script then ends with an error", () => {
+test.for([
+  ['a loop', 'void (async () => { while (!isDue) await sleep(1); send(); })()'],
+  ["a listener for Node's end", "process.once('beforeExit', send)"],
+])("%s can't send after the test, and a plain script then ends with an error", ([, client]) => {
   const script = `
     const { fuzz, Service } = await import('${new URL('../index.ts', import.meta.url)}');
     const { connect, createServer } = await import('node:net');
     const { setTimeout: sleep } = await import('node:timers/promises');
     const server = createServer(() => process.exit(7)).listen(0, '127.0.0.1').unref();
     let isDue = false;
-    void (async () => {
-      while (!isDue) await sleep(1);
-      connect(server.address().port, '127.0.0.1').end('secret');
-    })();
+    const send = () => connect(server.address().port, '127.0.0.1').end('secret');
+    ${client};
     class App extends Service { start() { setTimeout(() => {}); } }
     await fuzz({ processes: { App }, invariant: () => true }, { runs: 1 });
     isDue = true;`;

@@ -456,7 +456,7 @@ const DIFFERENCES: Record<string, [Case, inNode: unknown, inFuzz: unknown]> = {
     false,
     true,
   ],
-  'a connection': [
+  'a connection to `serve`': [
     [
       (req, res) => res.end(`${!Reflect.defineProperty(req.socket, 'first', { value: req })}`),
       async (url) => {

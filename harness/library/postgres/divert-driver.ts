@@ -13,12 +13,24 @@ import { withOwnCarrier } from '../tcp/node-net.ts';
 import { type PgClient, loadDriver, watchDrivers } from './driver.ts';
 import { DatabaseLink } from './link.ts';
 import { DatabaseSessions } from './sessions.ts';
+import { refuseRealSocket } from '../barrier/exits.ts';
 
 /** Diverts the project's `pg` at this path, and every other copy. */
 export function divertDrivers(path: string): void {
-  if (diverted.size === 0) watchDrivers(divertDriver);
+  hasDatabase = true;
+  guardDrivers();
   divertDriver(path);
 }
+
+/** Makes each copy of `pg` refuse a process that uses a real pool or client, also in a test without `postgres()`. */
+export function guardDrivers(): void {
+  if (!isWatching) watchDrivers(divertDriver);
+  isWatching = true;
+}
+
+let isWatching = false;
+/** Until `postgres()` is called, a client connects like any other socket. */
+let hasDatabase = false;
 
 /** Leads `pg` to the test's database within processes. Its pool, parser and errors stay as they are, and so does all of it elsewhere. */
 function divertDriver(path: string): void {
@@ -27,6 +39,8 @@ function divertDriver(path: string): void {
   const pg = loadDriver(path);
   before(pg.Pool.prototype, 'connect', (pool) => {
     if (!isSimulated()) return;
+    // A full pool would keep the query, and send it when the test's own code releases a client.
+    for (const client of pool._clients) refuseRealSocket(client.connection?.stream);
     claim(pool);
     if (pool.idleCount === 0 && pool.totalCount >= pool.options.max)
       (running.host as Machine).remark(
@@ -36,6 +50,7 @@ function divertDriver(path: string): void {
   before(pg.Client.prototype, 'connect', (client) => {
     if (!isSimulated()) return checkReal(client);
     claim(client);
+    if (!hasDatabase) return;
     client.ssl = client.connection.ssl = false;
     const sessions = DatabaseSessions.current as DatabaseSessions;
     client.connection.stream = withOwnCarrier(
@@ -48,6 +63,7 @@ function divertDriver(path: string): void {
       args[0] = rewriteQuery(client, args[0]);
       return checkReal(client);
     }
+    refuseRealSocket(client.connection.stream);
     claim(client);
   });
   before(pg.Client.prototype, 'emit', checkListener);

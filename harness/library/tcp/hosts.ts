@@ -27,6 +27,6 @@ export function isLoopback(host: string): boolean {
 /** The error for a host that's no process. `did` is like `connects to billing:80`, and `name` is the missing process. */
 export function unknownHost(world: Simulation, did: string, name: string): RuleBroken {
   return new RuleBroken(
-    `${culprit()} ${did}, but no process serves that host. This test has ${list([...world.ids])}, so use one of those names, or add a process named '${name}'.`,
+    `${culprit()} ${did}, but no process serves that host. This test has ${list([...world.ids])}, so use one of those names, or add a process named '${name}'. For a database, that process comes from postgres() or redis().`,
   );
 }

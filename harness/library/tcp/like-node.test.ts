@@ -50,6 +50,8 @@ async function play({ server, client }: Scene, where: 'in Node' | 'in fuzz') {
   }
   class Client extends Service<{ server: Server }> {
     async run() {
+      // A replay is played more than once.
+      for (const each of [logs.client, logs.server, closings]) each.length = 0;
       await visit({ host: 'server', port: 7000 });
       await this.request('server', 'stop', undefined, { timeoutMs: Infinity });
     }
