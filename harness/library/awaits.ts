@@ -10,7 +10,6 @@ import { RuleBroken } from '../engine/simulator/rule-broken.ts';
 import { forgetBroken, running } from '../engine/simulator/running.ts';
 import type { Simulation } from '../engine/simulator/simulation.ts';
 import { handlerResults } from '../engine/simulator/thenable.ts';
-import { checkResource, NATIVE_HASH } from './outside.ts';
 import type { PromiseOrigins } from './promise-origins.ts';
 import { emitUnhandledRejection } from './stand-ins/process.ts';
 import { ticks } from './stand-ins/stand-ins.ts';
@@ -19,7 +18,7 @@ import { unhandledRejection, unheardErrorEvent } from './unhandled-rejection.ts'
 import {
   abandonPromise,
   isAbandonedWorkRunning,
-  abandonCallback,
+  containResource,
 } from './barrier/abandoned-work.ts';
 
 /** The process that has made a promise. It's stored on the promise itself. */
@@ -86,8 +85,7 @@ export class Awaits {
       init: (id, type, _trigger, resource) => {
         if (type === 'PROMISE' || !isProcessRunning()) return;
         if (type === 'Microtask') this.#adoptMicrotask(resource as AsyncResource);
-        else checkResource(type, resource);
-        if (NATIVE_HASH.test(type)) abandonCallback(id);
+        else containResource(id, type, resource);
       },
     } as HookCallbacks).enable();
     return () => {

@@ -31,19 +31,3 @@ export function featuresFor({ faults = [] }: AnySystem, replay?: KeptRun): Simul
     pagesScans: true,
   };
 }
-
-/** The features of one run. */
-export class RunFeatures {
-  /** Those that have made a difference so far, and that a replay therefore needs. */
-  readonly used: { -readonly [Name in keyof SimulationFeatures]?: true } = {};
-  readonly given: SimulationFeatures;
-
-  constructor(given: SimulationFeatures) {
-    this.given = given;
-  }
-
-  /** Whether the run has a feature. Only ask where it makes a difference, because this saves it with the run. */
-  uses(feature: keyof SimulationFeatures): boolean {
-    return this.given[feature] === true && (this.used[feature] = true);
-  }
-}

@@ -11,7 +11,7 @@ import type { Simulation } from '../engine/simulator/simulation.ts';
 import { Awaits } from './awaits.ts';
 import { Connections } from './http/connections.ts';
 import './http/fetch.ts';
-import { RunFeatures, type SimulationFeatures } from './features.ts';
+import type { SimulationFeatures } from './features.ts';
 import { DatabaseSessions } from './postgres/sessions.ts';
 import { UnknownNames } from './postgres/unknown-names.ts';
 import type { PromiseOrigins } from './promise-origins.ts';
@@ -61,10 +61,20 @@ export class Player {
 
   /** The optional parts of the simulation that the latest run has used. They're saved with it, for its replay. */
   get usedFeatures(): SimulationFeatures {
-    const { splitsResponses = false, startsUpSlowly } = this.#features;
+    const {
+      splitsResponses = false,
+      startsUpSlowly,
+      retransmits,
+      reusesConnections,
+      pagesScans,
+    } = this.#features;
     return {
       splitsResponses,
-      ...TcpNetwork.current?.features.used,
+      // Mended code may get further than this run did, so these three are saved whether or not they have mattered.
+      ...(retransmits && { retransmits }),
+      ...(reusesConnections && { reusesConnections }),
+      ...(pagesScans && { pagesScans }),
+      ...(TcpNetwork.current?.chunking.hasVaried && { variesChunks: true }),
       ...(DatabaseSessions.current?.usesPreciseSql && { preciseSql: true }),
       ...(startsUpSlowly && { startsUpSlowly }),
       ...(this.#unknownNames.areExpected && { changesSchema: true }),
@@ -125,10 +135,10 @@ export class Player {
     };
     const awaits = this.#awaits;
     awaits.origins = origins;
-    const features = new RunFeatures({
+    const features = {
       ...this.#features,
       ...(keepsChunksWhole && { variesChunks: false }),
-    });
+    };
     const network = new TcpNetwork(features, seed);
     TcpNetwork.current = network;
     const connections = new Connections(network);
@@ -166,7 +176,7 @@ export class Player {
     } catch (error) {
       const failure = classifyFailure(error);
       this.#failedWorlds.set(failure, run?.world);
-      if (features.used.variesChunks) this.#failuresWithVariedChunks.add(failure);
+      if (network.chunking.hasVaried) this.#failuresWithVariedChunks.add(failure);
       return failure;
     } finally {
       this.world = run?.world;

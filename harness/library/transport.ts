@@ -2,7 +2,7 @@ import type { Machine } from '../engine/simulator/machine.ts';
 import type { ProcessId } from '../engine/simulator/process.ts';
 import type { Simulation } from '../engine/simulator/simulation.ts';
 import { CODES } from '../engine/simulator/trace.ts';
-import type { RunFeatures } from './features.ts';
+import type { SimulationFeatures } from './features.ts';
 import type { ServiceMessage } from './service.ts';
 import { wasUnderWay } from './lost-bodies.ts';
 import { PARTITION_TIMEOUT_MS } from '../engine/simulator/connection-faults.ts';
@@ -30,15 +30,15 @@ export abstract class Transport<Request extends { readonly id: string }> {
   #observed = 0;
   /** For each message that a partition has stopped: when that first happened. */
   readonly #firstCutMs = new Map<number, number>();
-  readonly features: RunFeatures;
+  readonly features: SimulationFeatures;
 
-  constructor(features: RunFeatures) {
+  constructor(features: SimulationFeatures) {
     this.features = features;
   }
 
   /** How long after a message was lost in a partition its connection fails. */
   get partitionNoticeMs(): number {
-    return this.features.given.retransmits ? LAST_TRY_MS : PARTITION_TIMEOUT_MS;
+    return this.features.retransmits ? LAST_TRY_MS : PARTITION_TIMEOUT_MS;
   }
 
   /** Called when a request has reached its server, or a response its client. */
@@ -77,7 +77,7 @@ export abstract class Transport<Request extends { readonly id: string }> {
 
   /** TCP sends a packet again until it gives up, so a partition that heals before that is only a delay. */
   #findNextTry(sent: number): number | undefined {
-    if (!this.#requestAt(sent) || !this.features.uses('retransmits')) return undefined;
+    if (!this.#requestAt(sent) || !this.features.retransmits) return undefined;
     const { nowMs } = this.world;
     if (!this.#firstCutMs.has(sent)) this.#firstCutMs.set(sent, nowMs);
     const waitedMs = nowMs - this.#firstCutMs.get(sent)!;

@@ -6,12 +6,11 @@ import { promiseHooks } from 'node:v8';
 import { forgetBroken } from '../../engine/simulator/running.ts';
 import { Simulation } from '../../engine/simulator/simulation.ts';
 import { Connections } from '../http/connections.ts';
-import { checkResource } from '../outside.ts';
+import { checkResource, NATIVE_HASH } from '../outside.ts';
 import { Service } from '../service.ts';
 import { standInForProcess } from '../stand-ins/process.ts';
 import { standInBriefly } from '../stand-ins/stand-ins.ts';
 import { TcpNetwork } from '../tcp/network.ts';
-import { RunFeatures } from '../features.ts';
 
 /** The test in which a promise was made. Until it's over, that test deals with the promise itself. */
 interface OwningTest {
@@ -27,8 +26,14 @@ export function abandonPromise(promise: MarkedPromise, test: OwningTest = { isOv
   promise.catch(() => {});
 }
 
+/** Deals with an async resource that a process has made: real I/O is refused, and never resumes as ordinary code. */
+export function containResource(asyncId: number, type: string, resource: object): void {
+  checkResource(type, resource);
+  if (NATIVE_HASH.test(type)) abandonCallback(asyncId);
+}
+
 /** Keeps a native add-on's callback from running as ordinary code. It's known by the id of its async resource. */
-export function abandonCallback(asyncId: number): void {
+function abandonCallback(asyncId: number): void {
   const hook = createHook({
     before(id) {
       if (id === asyncId) leave = enterCrashedProcess();
@@ -62,11 +67,11 @@ function leaveCrashedProcess(): void {
 /** Returns the function that leaves the process again. */
 function enterCrashedProcess(): () => void {
   const [network, connections] = [TcpNetwork.current, Connections.current];
-  TcpNetwork.current = new TcpNetwork(new RunFeatures({}), 0);
+  TcpNetwork.current = new TcpNetwork({}, 0);
   Connections.current = new Connections(TcpNetwork.current);
   const made: Promise<unknown>[] = [];
   const resources = createHook({
-    init: (_id, type, _trigger, resource) => checkResource(type, resource),
+    init: (id, type, _trigger, resource) => containResource(id, type, resource),
   });
   const undos = [
     standInBriefly(),

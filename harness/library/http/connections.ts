@@ -74,7 +74,7 @@ export class Connections extends Transport<Connection> {
   constructor(network: TcpNetwork) {
     super(network.features);
     this.#network = network;
-    this.#splitsResponses = network.features.given.splitsResponses === true;
+    this.#splitsResponses = network.features.splitsResponses === true;
     this.#pool = new KeepAlivePool(network);
   }
 
@@ -197,7 +197,7 @@ export class Connections extends Transport<Connection> {
     const served = this.#servers.get(server);
     if (served?.crashes === server.crashes) return served.answer;
     const listener = this.#network.listenerAt(server, portOf(request.url));
-    if (listener && this.features.uses('reusesConnections')) {
+    if (listener && this.features.reusesConnections) {
       connection.kept = this.#pool.open(
         { client, server, origin: request.url.origin, latestId: id },
         listener.accept,

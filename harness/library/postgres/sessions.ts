@@ -8,7 +8,7 @@ import { CUT, LOST } from '../../engine/simulator/network.ts';
 import { Runaway } from '../../engine/simulator/runaway.ts';
 import { running } from '../../engine/simulator/running.ts';
 import { warnings } from '../test-lifecycle.ts';
-import type { RunFeatures } from '../features.ts';
+import type { SimulationFeatures } from '../features.ts';
 import { type ServiceMessage, nextRequestId } from '../service.ts';
 import { firstFreeNumber, onConnection, serverOnConnection } from '../tcp/caption.ts';
 import { NOTICE_MS, Transport } from '../transport.ts';
@@ -79,9 +79,9 @@ export class DatabaseSessions extends Transport<Exchange> {
   /** Whether an answer had the seed's `now()`, which lacks microseconds because all kept runs share the seed. */
   #hasSentSeedTime = false;
 
-  constructor(features: RunFeatures, unknownNames: UnknownNames) {
+  constructor(features: SimulationFeatures, unknownNames: UnknownNames) {
     super(features);
-    const { preciseSql, startsUpSlowly } = features.given;
+    const { preciseSql, startsUpSlowly } = features;
     this.#preciseSql = preciseSql === true;
     this.#startsUpSlowly = startsUpSlowly === true;
     this.#unknownNames = unknownNames;

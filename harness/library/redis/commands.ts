@@ -80,11 +80,6 @@ export function maySetDeadline(command: Command): boolean {
   return name === 'SET' ? command.length > 3 : /EXPIRE|^([PM]?SET|GET|INCR)EX$/.test(name);
 }
 
-/** Whether this command returns a page and a cursor, or is a script that might call such a command. */
-export function mayScan(name: string): boolean {
-  return /^([SHZ]?SCAN|XAUTOCLAIM|EVAL\w*)$/.test(name);
-}
-
 /** The position of an option of XREAD or XREADGROUP, or -1. The names of a group and a consumer are no options. */
 export function optionAt(
   command: Command,

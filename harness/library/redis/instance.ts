@@ -8,13 +8,7 @@ import { shorten } from '../../engine/text/wrap.ts';
 import { dateOf } from '../stand-ins/stand-ins.ts';
 import type { Carrier } from '../tcp/ends.ts';
 import { ANY_PORT, type TcpNetwork } from '../tcp/network.ts';
-import {
-  mayScan,
-  maySetDeadline,
-  refuseCommand,
-  SETS_REAL_DEADLINE,
-  whyRefused,
-} from './commands.ts';
+import { maySetDeadline, refuseCommand, SETS_REAL_DEADLINE, whyRefused } from './commands.ts';
 import { isFamiliar } from './dialect.ts';
 import { Persistence, type PersistenceName } from './persistence.ts';
 import { type Command, nameOf, type RespValue } from './resp.ts';
@@ -75,9 +69,9 @@ export class RedisInstance implements SessionHost {
     });
   }
 
-  /** The time and the seed for the next command, which has this name. */
-  context(name: string): string {
-    const pagesScans = mayScan(name) && this.network.features.uses('pagesScans');
+  /** The time and the seed for the next command. */
+  context(): string {
+    const pagesScans = this.network.features.pagesScans === true;
     return contextOf(dateOf(this.machine), this.machine.random(), pagesScans);
   }
 

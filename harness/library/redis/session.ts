@@ -28,7 +28,7 @@ import { sortedBytes, Subscriptions } from './subscriptions.ts';
 export interface SessionHost {
   readonly store: RedisStore;
   readonly scripts: Set<string>;
-  context(name: string): string;
+  context(): string;
   work(act: () => void): void;
   hasRun(commands: readonly Command[]): void;
   block(session: RedisSession): void;
@@ -257,7 +257,7 @@ export class RedisSession implements SocketEnd {
           name.endsWith('_RO') ? 'EVALSHA_RO' : 'EVALSHA',
           wrapped,
           ...rest,
-          this.#server.context(name),
+          this.#server.context(),
         ],
         reply: (real) => {
           this.#throwIfRefused(real, 'A script called');
@@ -270,7 +270,7 @@ export class RedisSession implements SocketEnd {
         command,
         reply: ({ items, raw }) => (items ? `*${items.length}\r\n${sortedBytes(items)}` : raw),
       };
-    const timed = store.inContext(command, this.#server.context(name));
+    const timed = store.inContext(command, this.#server.context());
     if (name === 'SELECT')
       return {
         command,

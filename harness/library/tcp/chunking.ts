@@ -5,23 +5,24 @@ import { RandomStream, scramble } from '../../engine/simulator/random.ts';
 import { running } from '../../engine/simulator/running.ts';
 import { count } from '../../engine/simulator/show.ts';
 import { list } from '../../engine/scripted/wording.ts';
-import type { RunFeatures } from '../features.ts';
 
 /** How one run cuts its streams into chunks. It treats all messages alike, because shrinking renumbers them. */
 export class Chunking {
-  readonly #features: RunFeatures;
+  /** Whether any chunk of this run has differed from what was written. */
+  hasVaried = false;
   readonly #seed: number;
+  /** Undefined in a run whose bytes arrive as they were written, however many they are. */
   readonly #manner: (typeof MANNERS)[number] | undefined;
 
-  constructor(features: RunFeatures, seed: number) {
-    this.#features = features;
+  constructor(isOn: boolean, seed: number) {
     this.#seed = seed;
-    this.#manner = MANNERS[new RandomStream(seed, 'chunks').integer(0, MANNERS.length - 1)];
+    if (isOn)
+      this.#manner = MANNERS[new RandomStream(seed, 'chunks').integer(0, MANNERS.length - 1)];
   }
 
   /** Whether writes that follow each other closely arrive as one chunk. Only ask if there are such writes. */
   joins(): boolean {
-    return this.#manner === 'join' && this.#features.uses('variesChunks');
+    return this.#manner === 'join' && (this.hasVaried = true);
   }
 
   join(writes: readonly Buffer[]): Buffer {
@@ -33,7 +34,8 @@ export class Chunking {
   split(bytes: Buffer): readonly Buffer[] {
     const cuts = this.#manner === 'split' ? this.#drawCuts(bytes) : [];
     for (let at = MAX_CHUNK_BYTES; at < bytes.length; at += MAX_CHUNK_BYTES) cuts.push(at);
-    if (cuts.length === 0 || !this.#features.uses('variesChunks')) return [bytes];
+    if (cuts.length === 0 || this.#manner === undefined) return [bytes];
+    this.hasVaried = true;
     const starts = [0, ...new Set(cuts)].toSorted((a, b) => a - b);
     const chunks = starts.map((start, nth) => bytes.subarray(start, starts[nth + 1]));
     const sizes =

@@ -3,7 +3,7 @@
 import type { Machine } from '../../engine/simulator/machine.ts';
 import { running } from '../../engine/simulator/running.ts';
 import type { Simulation } from '../../engine/simulator/simulation.ts';
-import type { RunFeatures } from '../features.ts';
+import type { SimulationFeatures } from '../features.ts';
 import type { ServiceMessage } from '../service.ts';
 import { StepEnd } from '../step-end.ts';
 import { Transport } from '../transport.ts';
@@ -44,9 +44,9 @@ export class TcpNetwork extends Transport<Segment> implements Wire {
 
   readonly chunking: Chunking;
 
-  constructor(features: RunFeatures, seed: number) {
+  constructor(features: SimulationFeatures, seed: number) {
     super(features);
-    this.chunking = new Chunking(features, seed);
+    this.chunking = new Chunking(features.variesChunks === true, seed);
   }
 
   /** The current network while a process of `fuzz` is running, and otherwise undefined. */
