@@ -191,29 +191,22 @@ describe.for(Object.entries(CLIENTS))('%s', ([, { protocol, open }]) => {
   });
 });
 
-test('a pool of pg may close an idle connection after a test', async () => {
+async function openPool(options: object) {
   const server = await startRealServer('postgres');
   onTestFinished(() => server.close());
-  const pool = new (load('pg').Pool)({
-    host: '127.0.0.1',
-    port: server.port,
-    user: 'test',
-    idleTimeoutMillis: 100,
-  });
+  const address = { host: '127.0.0.1', port: server.port, user: 'test' };
+  return { server, pool: new (load('pg').Pool)({ ...address, ...options }) };
+}
+
+test('a pool of pg may close an idle connection after a test', async () => {
+  const { server, pool } = await openPool({ idleTimeoutMillis: 100 });
   await pool.query('before');
   expect(await fuzzCall(ignore)).toBe('passed');
   await server.hears('X\0');
 });
 
 test("a full pool of pg doesn't keep a process's query until the test releases a client", async () => {
-  const server = await startRealServer('postgres');
-  onTestFinished(() => server.close());
-  const pool = new (load('pg').Pool)({
-    host: '127.0.0.1',
-    port: server.port,
-    user: 'test',
-    max: 1,
-  });
+  const { server, pool } = await openPool({ max: 1 });
   const held = await pool.connect();
   expect(await fuzzCall(() => pool.query('secret'))).toMatch(NAMES_THE_CLIENT);
   held.release();

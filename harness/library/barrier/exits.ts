@@ -107,8 +107,9 @@ intercept(Socket.prototype, '_writeGeneric', (socket, [, data, , done], proceed)
 
 // To some servers, the end of the stream means that an upload is complete.
 intercept(Socket.prototype, '_final', (socket, _, proceed) => {
-  if (running.handler === '' || !isGuarded(socket) || admitTraffic(connectionOf(socket))) proceed();
-  else cutOff.add(socket.unref());
+  if (running.handler === '' || !isGuarded(socket)) return void proceed();
+  refuseConnection(connectionOf(socket));
+  cutOff.add(socket.unref());
 });
 
 /** Whether these bytes are one of the fixed messages with which an idle client keeps or ends its connection. */

@@ -16,6 +16,7 @@ import { acceptWith } from '../tcp/node-net.ts';
 import { Connections } from './connections.ts';
 import { throughSocket } from './through-socket.ts';
 import { type End, type Output, overflows, readAll, type WireServer } from './wire.ts';
+import { isSimulated } from '../stand-ins/stand-ins.ts';
 
 type Handler = (request: Request) => Response | Promise<Response>;
 /** Loosely typed, so that a project needs no types of Node. */
@@ -32,7 +33,7 @@ type App = Handler | { readonly fetch: Handler } | Listener | Fastify;
 export function serve(app: Handler | { readonly fetch: Handler }): void;
 export function serve(app: Listener | Fastify | Promise<App>): void;
 export function serve(app: App | Promise<App>): void {
-  if (TcpNetwork.active === undefined)
+  if (!isSimulated())
     throw new RuleBroken("serve() only works in fuzz(), so call it in a process's start().");
   listen(Connections.current as Connections, app);
 }

@@ -49,11 +49,6 @@ export class TcpNetwork extends Transport<Segment> implements Wire {
     this.chunking = new Chunking(features.variesChunks === true, seed);
   }
 
-  /** The current network while a process of `fuzz` is running, and otherwise undefined. */
-  static get active(): TcpNetwork | undefined {
-    return running.handler === '' ? undefined : TcpNetwork.current;
-  }
-
   get simulation(): Simulation {
     return this.world;
   }
