@@ -31,7 +31,7 @@ export function interactiveLab(attempt: Attempt): InteractiveLab<Settings, Facts
         min: 1,
         max: 10,
         step: 1,
-        unit: 'times',
+        unit: '×',
       },
       pauseMs: {
         kind: 'slider',

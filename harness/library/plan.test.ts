@@ -78,6 +78,14 @@ test.each([
   expect(await passOf({ ...asking, ...changes }, options)).toContain(warning);
 });
 
+test('a situation that no run reached blames a budget without random runs', async () => {
+  const system = { ...asking, sometimes: { 'a miracle': () => false } } as AnySystem;
+  expect(await failureText(fuzz(system, { budget: 3 }))).toContain(
+    'The budget of 3 ended before the first random run',
+  );
+  expect(await failureText(fuzz(system, { budget: 200 }))).toMatch(/never happened, in any run\.$/);
+});
+
 test('a tactic whose runs do nothing ends', async () => {
   class Sleeper extends Service {
     override start = () => void setTimeout(() => {}, 60_000);

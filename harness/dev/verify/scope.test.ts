@@ -20,6 +20,7 @@ test.for([
   ['harness/apps/catch/browser/style.css', 'catch.browser', 'mistakes.mutation'],
   ['harness/library/postgres/real/scheduler.ts', 'e2e/library/postgres', 'e2e/attendee/hint'],
   ['docs/library/redis.md', 'e2e/library/redis', 'e2e/attendee/hint'],
+  ['docs/teaching/grading.md', 'e2e/instructor/grading-page', 'e2e/instructor/course'],
   ['slides/00-welcome.md', 'decks.browser', 'mistakes.mutation'],
   ['solutions/01-lamport-clock/mistakes.ts', 'mistakes.mutation', 'library/library'],
   ['.github/new-exercise/README.md', 'e2e/maintainer/verify', 'e2e/attendee/hint'],
