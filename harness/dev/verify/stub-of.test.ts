@@ -84,3 +84,11 @@ test.for([
   const code = `export function f(n) {\n${opening}\n// Step 1: add\nreturn 1;\n${closing}\n}`;
   await expect(stubOf(code)).rejects.toThrow('Step 1 in line 3 is inside a branch');
 });
+
+test('given code that uses a private member of its own class is refused with its line', async () => {
+  await expect(stubOf(solution.replace('this.tell();', 'this.n++;'))).rejects.toThrow(
+    'Line 19 stays in the stub, but `this.n` is private',
+  );
+  const other = 'export class Other { n = 0; next = () => this.n++; }';
+  expect((await stubOf(solution + other)).code).toContain('this.n++');
+});

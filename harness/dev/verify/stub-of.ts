@@ -28,7 +28,8 @@ export interface Stub {
  * - What's `private` disappears. So does a line that ends with `// private`.
  * - So do the types, functions, constants and imports that aren't exported, and that nothing uses any more.
  *
- * @throws Error if the solution can't be parsed, has no step, or has one that isn't marked like this
+ * @throws Error if the solution can't be parsed, has no step, has one that isn't marked like this, or uses a private
+ *   member in given code
  */
 export async function stubOf(solution: string): Promise<Stub> {
   const { program, comments, errors } = parseSync('solution.ts', solution);
@@ -76,7 +77,8 @@ export async function stubOf(solution: string): Promise<Stub> {
     );
   }
   if (cuts.length === 0) throw new Error(NO_STEP);
-  for (const member of members) if (member['accessibility'] === 'private') cut(member);
+  const privateMembers = members.filter((member) => member['accessibility'] === 'private');
+  privateMembers.forEach(cut);
   for (const line of solution.matchAll(/\S.* \/\/ private$/gm))
     cut({ start: line.index, end: line.index + line[0].length });
 
@@ -84,6 +86,13 @@ export async function stubOf(solution: string): Promise<Stub> {
   const isLeftOver = (node: Node) =>
     !isCut(node) && namesOf(node).length > 0 && !namesOf(node).some((name) => isUsed(name, node));
   for (let node = top.find(isLeftOver); node !== undefined; node = top.find(isLeftOver)) cut(node);
+
+  for (const member of privateMembers) {
+    const use = findUses(member, nodes).find((each) => !isCut(each));
+    if (use === undefined) continue;
+    const name = solution.slice(use.start, use.end);
+    throw new Error(`Line ${lineOf(use)} stays in the stub, but \`${name}\` ${LOST_MEMBER}`);
+  }
 
   const stub = new MagicString(solution);
   for (const each of cuts.filter((one) => !cuts.some((other) => other !== one && isIn(one, other))))
@@ -130,6 +139,19 @@ function nameAround(comment: Range, nodes: readonly Node[]): string {
   return names.slice(0, around[0]?.type === 'ClassDeclaration' ? 2 : 1).join('.');
 }
 
+/** Each `this.name` in a member's class that means this member. */
+function findUses(member: Node, nodes: readonly Node[]): readonly Node[] {
+  const classOf = (inner: Node) =>
+    nodes.findLast((node) => node.type === 'ClassBody' && isIn(inner, node));
+  return nodes.filter(
+    (node) =>
+      node.type === 'MemberExpression' &&
+      (node['object'] as Node).type === 'ThisExpression' &&
+      (node['property'] as Node)['name'] === (member['key'] as Node)['name'] &&
+      classOf(node) === classOf(member),
+  );
+}
+
 /** The names that a statement declares. An export has none here, so it's never removed as unused. */
 function namesOf({ id, declarations = [{ id }] }: Node): readonly unknown[] {
   return (declarations as readonly Node[]).flatMap(({ id }) => (id as Node)?.['name'] ?? []);
@@ -148,4 +170,6 @@ const STEP_FORM =
   'Write `// Step 1: what to do` inside its function, with a plain number, which several functions may share';
 const NESTED_STEP =
   'is inside a branch, a loop or another statement, but a step replaces the rest of its function. Move the mark above that statement, or into a method that you call there';
+const LOST_MEMBER =
+  "is private, so it wouldn't be there. Remove its `private`, or make that line a part of a step";
 const NO_STEP = 'It has no step. Begin each part that attendees write with `// Step 1: what to do`';
