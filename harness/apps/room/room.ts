@@ -184,7 +184,7 @@ export class Room {
   /** A step that's still to do gets more time than a failure, because people first have to read the lesson and think. */
   #isStuck({ at, report }: Person): boolean {
     if (at === undefined || !isWriting(report)) return false;
-    const timeout = at.verdict === 'to do' ? THINKING_MS : RED_MS;
+    const timeout = at.verdict === 'to do' ? THINKING_TIMEOUT_MS : RED_TIMEOUT_MS;
     return this.day.workingMs - at.since >= timeout;
   }
 
@@ -238,7 +238,7 @@ const ANONYMOUS_GROUP = 3;
 /** After this much silence, a person counts as away. Browsers only let a background page report once a minute. */
 const AWAY_MS = 90_000;
 /** How long somebody may spend on a failing guarantee, or on one that's still to do, before they count as stuck. */
-const RED_MS = 4 * 60_000;
-const THINKING_MS = 10 * 60_000;
+const RED_TIMEOUT_MS = 4 * 60_000;
+const THINKING_TIMEOUT_MS = 10 * 60_000;
 /** In seconds: who asked for help comes before everybody who's only stuck. */
 const A_DAY = 86_400;
