@@ -78,6 +78,11 @@ test.each([
   expect(await passOf({ ...asking, ...changes }, options)).toContain(warning);
 });
 
+test('a pass says so if its budget ended before the first random run', async () => {
+  expect(await passOf(asking, { budget: 6 })).toMatch(/single faults, no random run\)/);
+  expect(await passOf(asking, { budget: 200 })).not.toContain('random');
+});
+
 test('a situation that no run reached blames a budget without random runs', async () => {
   const system = { ...asking, sometimes: { 'a miracle': () => false } } as AnySystem;
   expect(await failureText(fuzz(system, { budget: 3 }))).toContain(

@@ -44,8 +44,8 @@ export class SearchPlan {
   played = 0;
   /** The latest run. After a failure, it stays the one that's being shrunk. */
   current!: Trial & { readonly tactic: Tactic };
-  readonly singleFaults: SingleFaults;
   readonly longTimers: LongTimers;
+  readonly #singleFaults: SingleFaults;
   readonly #system: AnySystem;
   readonly #options: PlanOptions & { readonly durationMs: number };
   #limits: RunLimits;
@@ -63,7 +63,7 @@ export class SearchPlan {
     this.#options = { ...options, durationMs: options.durationMs ?? DURATION_MS };
     this.#limits = limits;
     this.#replication = new ObservedReplication(system);
-    this.singleFaults = new SingleFaults(system, this.#options);
+    this.#singleFaults = new SingleFaults(system, this.#options);
     this.longTimers = new LongTimers(this.#options.durationMs);
   }
 
@@ -73,7 +73,7 @@ export class SearchPlan {
       return this.#options.budget ?? this.#options.usualBudget ?? BUDGETS[this.#replication.kind];
     const limits = {
       ...this.#limits,
-      'single fault': this.singleFaults.runsFor(this.#limits['single fault']),
+      'single fault': this.#singleFaults.runsFor(this.#limits['single fault']),
     };
     return Object.values(limits).reduce((sum, runs) => sum + runs);
   }
@@ -120,10 +120,16 @@ export class SearchPlan {
   /** Sentences about what the search has left untested, to show after a pass. */
   warnings(): readonly string[] {
     return [
-      ...this.singleFaults.warnings,
+      ...this.#singleFaults.warnings,
       ...this.longTimers.warnings(),
       ...this.#idleness.warnings(this.#options),
     ];
+  }
+
+  /** After a pass: how far the search got, as in `5 of 9 single faults, no random run`. It may be empty. */
+  summarize(): string {
+    const parts = [this.#singleFaults.summarize(), this.explainShortBudget() && 'no random run'];
+    return parts.filter(Boolean).join(', ');
   }
 
   /** After a pass: a sentence, if the budget was used up before the first random run. */
@@ -141,7 +147,7 @@ export class SearchPlan {
     const { groups } = this.#replication;
     if (tactic === 'run without faults') return yield faultFreeTrial(system, options);
     if (tactic === 'simultaneous run') return yield* simultaneousTrials(system, options);
-    if (tactic === 'single fault') return yield* this.singleFaults.trials(this.#limits[tactic]);
+    if (tactic === 'single fault') return yield* this.#singleFaults.trials(this.#limits[tactic]);
     if (tactic === 'steered run') return yield* steeredTrials(system, options, seed, groups);
     if (tactic === 'plain run') {
       const { values, events } = randomRuns(system, options);
