@@ -6,7 +6,6 @@ import { pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { listen, urlOf } from '../../../workspace/system/localhost.ts';
-import { ROOT } from '../../../workspace/system/paths.js';
 import { expectShown } from '../../checks/shown-output.ts';
 import { Folder, smallKata } from './small-kata.ts';
 import { copy as copyFolder } from '../../../base/platform/files.js';
@@ -255,14 +254,6 @@ describe.skipIf(process.platform === 'win32')("with npm 12's defaults", () => {
     npm_config_allow_git: 'none',
     npm_config_allow_remote: 'none',
     npm_config_cache: join(around.root, 'cache'),
-  });
-
-  test("the README's npx line makes a kata", () => {
-    const { ours, around } = workshop();
-    const [, options = ''] =
-      /^npx (.*) git\+/m.exec(readFileSync(join(ROOT, 'docs/reference.md'), 'utf8')) ?? [];
-    const args = ['--yes', ...options.split(' '), `git+${pathToFileURL(ours.root).href}`];
-    expect(around.run('npx', args, npm12(around))).toContain('ran start --board');
   });
 
   test('an update takes a tarball from the address that was typed', async () => {

@@ -1,9 +1,10 @@
-import { existsSync, mkdirSync, mkdtempSync, renameSync, rmSync } from 'node:fs';
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterAll, describe, expect, test } from 'vitest';
 import { Folder, killUpdate, smallKata } from './small-kata.ts';
 import { copy } from '../../../base/platform/files.js';
+import { ROOT } from '../../../workspace/system/paths.js';
 
 const [clock, quorum, paxos, raft] = ['01-clock', '02-quorum', '05-paxos', '06-raft'].map(
   (id) => `exercises/${id}/${id.slice(3)}.ts`,
@@ -173,8 +174,12 @@ describe('npm run update', () => {
 });
 
 describe.skipIf(process.platform === 'win32')('npx', () => {
-  const npx = (folder: Folder, what: string) =>
-    folder.run('npx', ['--yes', what], { npm_config_cache: join(around.root, 'cache') });
+  const npx = (folder: Folder, ...args: string[]) =>
+    folder.run('npx', ['--yes', ...args], {
+      npm_config_cache: join(around.root, 'cache'),
+      // The default of npm 12.
+      npm_config_allow_git: 'none',
+    });
   const empty = (name: string) => {
     mkdirSync(join(around.root, name));
     return new Folder(join(around.root, name));
@@ -194,13 +199,15 @@ describe.skipIf(process.platform === 'win32')('npx', () => {
     expectUpdated(checkout);
   });
 
-  test("makes a kata from git's address, and updates a checkout that has no such command", () => {
-    const address = `git+${pathToFileURL(ours.root).href}`;
+  test("makes a kata with the manual's line for git, and updates a checkout that has no such command", () => {
+    const [, options = ''] =
+      /^npx (.*) git\+/m.exec(readFileSync(join(ROOT, 'docs/reference.md'), 'utf8')) ?? [];
+    const args = [...options.split(' '), `git+${pathToFileURL(ours.root).href}`];
     const folder = empty('für alle');
-    expect(npx(folder, address)).toContain('ran start --board');
+    expect(npx(folder, ...args)).toContain('ran start --board');
     expectUpdated(new Folder(join(folder.root, 'kata')), {});
     const checkout = attendee();
-    npx(new Folder(join(checkout.root, 'exercises')), address);
+    npx(new Folder(join(checkout.root, 'exercises')), ...args);
     expectUpdated(checkout);
   });
 });
