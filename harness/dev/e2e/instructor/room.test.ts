@@ -29,8 +29,6 @@ for (const { id } of exercises().filter((each) => !TAUGHT.includes(each.id.slice
   rmSync(join(checkout.root, 'exercises', id), { recursive: true });
 }
 const folder = makeTemporaryFolder('room ');
-/** A working room never takes this long, however busy the machine is. */
-const TIMEOUT_MS = 180_000;
 
 /** `npm run room`, with the addresses that it printed. */
 interface Opened {
@@ -106,7 +104,6 @@ describe.skipIf(lacksChromium || !hasTmux())('a workshop', () => {
   /** Somebody opens an address on a laptop of their own. */
   async function open(address: string): Promise<Page> {
     const page = await (await browser.newContext({ reducedMotion: 'reduce' })).newPage();
-    page.context().setDefaultTimeout(TIMEOUT_MS);
     problems.push(watchPage(page).problems);
     await page.goto(address);
     return page;

@@ -21,6 +21,9 @@ export function launchChromium(): Promise<Browser> {
   return chromium.launch({ executablePath: executablePath as string, args });
 }
 
+/** A working page never takes this long. On a busy machine, it can take more than Playwright's default of 30 s. */
+const TIMEOUT_MS = 180_000;
+
 /** One Chromium for the tests of a file or a `describe`. Call this before any `beforeAll` that opens a page. */
 export function shareChromium(): Pick<Browser, 'newPage' | 'newContext'> {
   let browser: Browser | undefined;
@@ -29,7 +32,15 @@ export function shareChromium(): Pick<Browser, 'newPage' | 'newContext'> {
   });
   afterAll(() => browser?.close());
   return {
-    newPage: (options) => browser!.newPage(options),
-    newContext: (options) => browser!.newContext(options),
+    async newPage(options) {
+      const page = await browser!.newPage(options);
+      page.context().setDefaultTimeout(TIMEOUT_MS);
+      return page;
+    },
+    async newContext(options) {
+      const context = await browser!.newContext(options);
+      context.setDefaultTimeout(TIMEOUT_MS);
+      return context;
+    },
   };
 }
