@@ -124,3 +124,12 @@ const ALONE = {
   npm_config_call: undefined,
   npm_config_update_notifier: 'false',
 };
+
+/** Environment variables that forbid what npm 12 forbids by default, and keep npm's cache in a test's own folder. */
+export function npm12Defaults(folder: Folder): Record<string, string> {
+  return {
+    npm_config_allow_git: 'none',
+    npm_config_allow_remote: 'none',
+    npm_config_cache: join(folder.root, 'cache'),
+  };
+}

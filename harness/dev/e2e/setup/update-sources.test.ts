@@ -7,7 +7,7 @@ import { promisify } from 'node:util';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { listen, urlOf } from '../../../workspace/system/localhost.ts';
 import { expectShown } from '../../checks/shown-output.ts';
-import { Folder, smallKata } from './small-kata.ts';
+import { Folder, npm12Defaults, smallKata } from './small-kata.ts';
 import { copy as copyFolder } from '../../../base/platform/files.js';
 
 const [clock, quorum] = ['exercises/01-clock/clock.ts', 'exercises/02-quorum/quorum.ts'];
@@ -250,12 +250,6 @@ test('in a folder that git distrusts, the advice is the command that helps', () 
 });
 
 describe.skipIf(process.platform === 'win32')("with npm 12's defaults", () => {
-  const npm12 = (around: Folder) => ({
-    npm_config_allow_git: 'none',
-    npm_config_allow_remote: 'none',
-    npm_config_cache: join(around.root, 'cache'),
-  });
-
   test('an update takes a tarball from the address that was typed', async () => {
     const { ours, around, clone, fix } = workshop();
     const theirs = clone();
@@ -271,7 +265,7 @@ describe.skipIf(process.platform === 'win32')("with npm 12's defaults", () => {
         ['harness/cli/launch.js', 'update', `${origin}/${name}`],
         {
           cwd: theirs.root,
-          env: { ...process.env, ...npm12(around), no_proxy: '127.0.0.1' },
+          env: { ...process.env, ...npm12Defaults(around), no_proxy: '127.0.0.1' },
         },
       );
     await expect(update('typo.tgz')).rejects.toThrow(/can't get a packed kata from .*E404/);

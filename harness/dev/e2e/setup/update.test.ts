@@ -2,7 +2,7 @@ import { existsSync, mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync } 
 import { dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterAll, describe, expect, test } from 'vitest';
-import { Folder, killUpdate, smallKata } from './small-kata.ts';
+import { Folder, killUpdate, npm12Defaults, smallKata } from './small-kata.ts';
 import { copy } from '../../../base/platform/files.js';
 import { ROOT } from '../../../workspace/system/paths.js';
 
@@ -175,11 +175,7 @@ describe('npm run update', () => {
 
 describe.skipIf(process.platform === 'win32')('npx', () => {
   const npx = (folder: Folder, ...args: string[]) =>
-    folder.run('npx', ['--yes', ...args], {
-      npm_config_cache: join(around.root, 'cache'),
-      // The default of npm 12.
-      npm_config_allow_git: 'none',
-    });
+    folder.run('npx', ['--yes', ...args], npm12Defaults(around));
   const empty = (name: string) => {
     mkdirSync(join(around.root, name));
     return new Folder(join(around.root, name));
