@@ -16,6 +16,7 @@ import { MAX_FILE } from './report.ts';
 import { MAX_BYTES } from '../../workspace/runner/load-result.ts';
 import { type RoomServer, serveRoom } from './room-server.ts';
 import { makeTemporaryFolder } from '../../workspace/system/temporary-folder.ts';
+import { fetchUnpooled } from '../../dev/e2e/fetch-unpooled.ts';
 
 const folder = makeTemporaryFolder('kata room ');
 const { id, file } = findExercise('00');
@@ -45,15 +46,13 @@ afterAll(() => {
   vi.unstubAllEnvs();
 });
 
-async function post(url: string, body: unknown, more = {}): Promise<number> {
+async function post(url: string, body: unknown, headers = {}): Promise<number> {
   const text = typeof body === 'string' ? body : JSON.stringify(body);
-  // The server shares this thread, and may close an idle connection just when it's used again.
-  const headers = { connection: 'close', ...more };
-  return (await fetch(url, { method: 'POST', body: text, headers })).status;
+  return (await fetchUnpooled(url, { method: 'POST', body: text, headers })).status;
 }
 
 async function fetchOverview(desk = server.desk) {
-  return (await (await fetch(`${desk}/overview`)).json()) as { people: readonly object[] };
+  return (await (await fetchUnpooled(`${desk}/overview`)).json()) as { people: readonly object[] };
 }
 
 describe('a report has to be small and well-formed', () => {
@@ -80,23 +79,25 @@ test.each([
   ['/word42/?05', '/word42?05'],
   ['/Word42/Screen/', '/word42/screen'],
 ])('a browser that asks for %s ends up at %s', async (typed, path) => {
-  const { status, url } = await fetch(origin + typed);
+  const { status, url } = await fetchUnpooled(origin + typed);
   expect([status, url]).toEqual([200, origin + path]);
 });
 
 test('a remembered port that browsers block is passed over', async () => {
   const other = await serveRoom({ ...place, day: newDay(), ports: [10_080, 6000] });
-  const answers = await Promise.all([fetch(other.room), fetch(other.desk)]).finally(other.close);
+  const answers = await Promise.all([fetchUnpooled(other.room), fetchUnpooled(other.desk)]).finally(
+    other.close,
+  );
   expect(answers.map(({ status }) => status)).toEqual([200, 200]);
 });
 
 test('who knows no word gets nowhere, and the instructor has no page for the room', async () => {
   expect(await post(`${origin}/other7`, good)).toBe(404);
   const { pathname } = new URL(server.desk);
-  expect((await fetch(`${origin}${pathname}`)).status).toBe(404);
-  expect((await fetch(`${new URL(server.desk).origin}/overview`)).status).toBe(404);
-  expect((await fetch(`${origin}/kata.git/config`)).status).toBe(404);
-  expect((await fetch(`${origin}/kata.git/%2e%2e/%2e%2e/etc/hosts`)).status).toBe(404);
+  expect((await fetchUnpooled(`${origin}${pathname}`)).status).toBe(404);
+  expect((await fetchUnpooled(`${new URL(server.desk).origin}/overview`)).status).toBe(404);
+  expect((await fetchUnpooled(`${origin}/kata.git/config`)).status).toBe(404);
+  expect((await fetchUnpooled(`${origin}/kata.git/%2e%2e/%2e%2e/etc/hosts`)).status).toBe(404);
 });
 
 test('attempts are only taken while the instructor collects them, and `npm run grade` reads them', async () => {
@@ -118,7 +119,7 @@ test('attempts are only taken while the instructor collects them, and `npm run g
 test('a move is pushed to a public projector, without notes', async () => {
   const { room, desk, close } = await serveRoom({ ...place, day: newDay() });
   onTestFinished(close);
-  const events = (await fetch(`${room}/events`))
+  const events = (await fetchUnpooled(`${room}/events`))
     .body!.pipeThrough(new TextDecoderStream())
     .getReader();
   const nextEvent = async () =>
@@ -134,12 +135,12 @@ test('a move is pushed to a public projector, without notes', async () => {
 test("only the instructor's page steers, and only to stops of the plan", async () => {
   const url = `${server.desk}/position`;
   expect(await post(`${server.room}/position`, atWriting)).toBe(404);
-  expect((await fetch(`${server.room}/plan`)).status).toBe(404);
+  expect((await fetchUnpooled(`${server.room}/plan`)).status).toBe(404);
   expect(await post(url, atWriting, { origin })).toBe(403);
   expect(await post(url, atWriting, { 'sec-fetch-site': 'same-site' })).toBe(403);
   for (const wrong of [{ stop: 'nowhere' }, { fragment: -1 }, { timer: { stop: writing.id } }])
     expect(await post(url, { ...atWriting, at: { ...atWriting.at, ...wrong } })).toBe(400);
-  expect(await (await fetch(`${server.room}/now`)).json()).toEqual({ collects: false });
+  expect(await (await fetchUnpooled(`${server.room}/now`)).json()).toEqual({ collects: false });
 });
 
 test("a contest's best run stays secret until Next shows the winner", async () => {
@@ -177,7 +178,7 @@ test('after a crash, the clock and the collection go on', async () => {
   const second = await start();
   await handIn(second, 'cd'.repeat(16), 'Jürgen');
   const desk = await fetchOverview(second.desk);
-  const now: unknown = await (await fetch(`${second.room}/now`)).json();
+  const now: unknown = await (await fetchUnpooled(`${second.room}/now`)).json();
   second.close();
   expect(now).toHaveProperty('task', {
     exercise: id,
@@ -236,13 +237,13 @@ test('git clones the kata from it', async () => {
 });
 
 test("npm finds a package that's installed under an alias by its real name", async () => {
-  const asked = await fetch(new URL('/npm/typescript', server.room));
+  const asked = await fetchUnpooled(new URL('/npm/typescript', server.room));
   const { versions } = (await asked.json()) as { versions: object };
   expect(Object.keys(versions).map((version) => version.split('.')[0])).toEqual(['7', '6']);
 });
 
 test('npm gets the packages in its cache, and nobody ends the room by asking for another one', async () => {
-  const asked = await fetch(`${origin}/npm/@types%2fnode`);
+  const asked = await fetchUnpooled(`${origin}/npm/@types%2fnode`);
   const { versions } = (await asked.json()) as {
     versions: Record<string, { dist: { tarball: string; integrity: string } }>;
   };
@@ -250,12 +251,12 @@ test('npm gets the packages in its cache, and nobody ends the room by asking for
   const digest = Buffer.from(integrity.replace('sha512-', ''), 'base64').toString('hex');
   const [, ...parts] = /^(..)(..)(.*)$/.exec(digest) as unknown as string[];
   const file = join(folder, 'cache', '_cacache', 'content-v2', 'sha512', ...parts);
-  expect((await fetch(tarball)).status).toBe(404);
+  expect((await fetchUnpooled(tarball)).status).toBe(404);
   mkdirSync(file, { recursive: true });
   // It's there, but can't be read.
-  await expect(fetch(tarball).then((answer) => answer.text())).rejects.toThrow();
+  await expect(fetchUnpooled(tarball).then((answer) => answer.text())).rejects.toThrow();
   rmSync(file, { recursive: true });
   writeFileSync(file, 'zipped');
-  expect(await (await fetch(tarball)).text()).toBe('zipped');
-  expect((await fetch(tarball.replace(/[^/]+$/, '9.9.9.tgz'))).status).toBe(404);
+  expect(await (await fetchUnpooled(tarball)).text()).toBe('zipped');
+  expect((await fetchUnpooled(tarball.replace(/[^/]+$/, '9.9.9.tgz'))).status).toBe(404);
 });

@@ -30,7 +30,8 @@ const listener: RequestListener = async (req, res) => {
 const zipped = gzipSync('tea');
 
 async function listening(app = listener) {
-  const server = createServer(app);
+  // Closing an idle connection would race with the next test's request.
+  const server = createServer({ keepAliveTimeout: 0 }, app);
   const port = await listen(server);
   return { server, port, url: urlOf(port) };
 }

@@ -6,6 +6,7 @@ import { afterAll, expect, test } from 'vitest';
 import { GrpcError } from '../../etcd/grpc-error.ts';
 import { type KeyValueService, Gateway } from './gateway.ts';
 import { urlOf } from '../../../workspace/system/localhost.ts';
+import { fetchUnpooled } from '../../../dev/e2e/fetch-unpooled.ts';
 
 const gateway = await Gateway.open(0);
 const values = new Map<string, string>();
@@ -35,7 +36,7 @@ test('lets people wait who come before it leads anywhere', async () => {
 /** What curl would print, after the status. */
 async function asked(path: string, method = 'GET', body?: string | Uint8Array): Promise<string> {
   const init = { method, redirect: 'manual', ...(body !== undefined && { body }) } as const;
-  const response = await fetch(`${urlOf(gateway.port)}/${path}`, init);
+  const response = await fetchUnpooled(`${urlOf(gateway.port)}/${path}`, init);
   return `${response.status} ${await response.text()}`.trim();
 }
 

@@ -9,6 +9,7 @@ import { terminal } from '../terminal.ts';
 import { ROOT } from '../../../workspace/system/paths.js';
 import { makeTemporaryFolder } from '../../../workspace/system/temporary-folder.ts';
 import { hasEtcdctl, hasTmux } from '../../verify/installed.ts';
+import { fetchUnpooled } from '../fetch-unpooled.ts';
 
 /** Versions before 3.4 need the first one. On a busy machine, an election may take longer than the usual 5 s. */
 const env = { ...process.env, ETCDCTL_API: '3', ETCDCTL_COMMAND_TIMEOUT: '1m' };
@@ -35,7 +36,7 @@ test.skipIf(missing !== undefined)(
 
     expect(await etcdctl('put', 'sky', 'blue')).toBe('OK\n');
     expect(await etcdctl('get', 'sky')).toBe('sky\nblue\n');
-    expect(await (await fetch(`http://127.0.0.1:${ports[0]}/sky`)).text()).toBe('blue\n');
+    expect(await (await fetchUnpooled(`http://127.0.0.1:${ports[0]}/sky`)).text()).toBe('blue\n');
 
     const watcher = spawn('etcdctl', ['watch', 'sky', '--rev=1'], options);
     onTestFinished(() => void watcher.kill());

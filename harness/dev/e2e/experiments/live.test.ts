@@ -12,6 +12,7 @@ import { ROOT } from '../../../workspace/system/paths.js';
 import { copy } from '../../../base/platform/files.js';
 import { makeTemporaryFolder } from '../../../workspace/system/temporary-folder.ts';
 import { hasTmux } from '../../verify/installed.ts';
+import { fetchUnpooled } from '../fetch-unpooled.ts';
 
 const folder = makeTemporaryFolder('live ');
 
@@ -56,10 +57,7 @@ function edited(number: string, name: string, from: string, to: string): string 
 
 /** Reads, or writes `body`. A server says 504 after some seconds without a leader, and a client then asks again. */
 async function curl(url: string, body?: string): Promise<string> {
-  const response = await fetch(url, {
-    headers: { connection: 'close' },
-    ...(body && { method: 'POST', body }),
-  });
+  const response = await fetchUnpooled(url, body ? { method: 'POST', body } : {});
   return response.status === 504 ? curl(url, body) : response.text();
 }
 

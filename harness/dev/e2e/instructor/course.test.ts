@@ -14,6 +14,7 @@ import { commitFiles, copyCheckout, copyCompiled } from '../copied-checkout.ts';
 import { save } from '../../../workspace/system/save.ts';
 import { findSolutionLines, unpackPlayground } from './packed-playground.ts';
 import { makeTemporaryFolder } from '../../../workspace/system/temporary-folder.ts';
+import { fetchUnpooled } from '../fetch-unpooled.ts';
 
 // An instructor has a course file, has deleted exercise 13, and has an exercise 15 of their own.
 
@@ -126,7 +127,8 @@ describe('the hand-out', () => {
     try {
       const [said] = (await once(room.stdout, 'data')) as [Buffer];
       const [attendees = '', screen = '', desk = ''] = String(said).match(/http:\S+/g) ?? [];
-      const get = async (path: string, at: string) => (await fetch(new URL(path, at))).text();
+      const get = async (path: string, at: string) =>
+        (await fetchUnpooled(new URL(path, at))).text();
       const decks = await get('/index.html', screen);
       expect([...decks.matchAll(/<article id="(.*?)"/g)].map(([, name]) => name)).toEqual([
         '06-raft-leader-election',
@@ -153,7 +155,7 @@ describe('the hand-out', () => {
       expect(await get('/kata.git/info/refs', attendees)).toContain(
         git(handOut, ['rev-parse', 'HEAD']),
       );
-      const { stops, others } = (await (await fetch(`${desk}/plan`)).json()) as DayPlan;
+      const { stops, others } = (await (await fetchUnpooled(`${desk}/plan`)).json()) as DayPlan;
       // The game runs the solution.
       expect([...stops, ...others].map(({ shown }) => shown.kind)).not.toContain('contest');
     } finally {

@@ -11,6 +11,7 @@ import { ROOT } from '../../../workspace/system/paths.js';
 import { command, outsideOfVitest } from '../command.ts';
 import { commitFiles, copyCheckout, copyCompiled } from '../copied-checkout.ts';
 import { makeTemporaryFolder } from '../../../workspace/system/temporary-folder.ts';
+import { fetchUnpooled } from '../fetch-unpooled.ts';
 
 // In two parts, because this file is in the history, too.
 const MARKER = ['planted', 'marker'].join('-');
@@ -97,7 +98,7 @@ test("the slides' server doesn't give them out", async () => {
   const others = ['.kata/compiled.txt', 'slides/0a.verdict'];
   const files = [`${PUBLIC}?raw`, PRIVATE, `${PRIVATE}?raw`, ...others];
   const got = files.map(async (file) =>
-    (await fetch(`${url}@fs/${root.replace(/^\//, '')}/${file}`)).text(),
+    (await fetchUnpooled(`${url}@fs/${root.replace(/^\//, '')}/${file}`)).text(),
   );
   expectOnlyPublic((await Promise.all(got)).join(''));
 });

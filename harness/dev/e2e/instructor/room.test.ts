@@ -18,6 +18,7 @@ import { terminal } from '../terminal.ts';
 import { watchPage } from '../pages/watched-page.ts';
 import { makeTemporaryFolder } from '../../../workspace/system/temporary-folder.ts';
 import { hasTmux } from '../../verify/installed.ts';
+import { fetchUnpooled } from '../fetch-unpooled.ts';
 
 /** CI rehearses 90 minutes, and a full run the whole day. */
 const [AGENDA, TAUGHT] = isSample
@@ -78,7 +79,7 @@ afterAll(async () => {
 });
 
 test("the editor's language service is next to the kata's page", async () => {
-  const asked = await fetch(new URL('/playground-types.js', room.addresses.attendees));
+  const asked = await fetchUnpooled(new URL('/playground-types.js', room.addresses.attendees));
   expect(asked.headers.get('content-type')).toContain('text/javascript');
   expect(await asked.text()).toContain('window.kataTypes');
 });
@@ -97,7 +98,9 @@ describe.skipIf(lacksChromium || !hasTmux())('a workshop', () => {
       instructor.getByRole('link', { name: 'Open projector' }).click(),
     ]);
     problems.push(watchPage(projector).problems);
-    const plan = (await (await fetch(`${room.addresses.instructor}/plan`)).json()) as DayPlan;
+    const plan = (await (
+      await fetchUnpooled(`${room.addresses.instructor}/plan`)
+    ).json()) as DayPlan;
     lectern = new Lectern(instructor, projector, plan);
   });
 

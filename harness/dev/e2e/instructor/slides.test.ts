@@ -9,6 +9,7 @@ import { serveSlides, type SlidesServer } from '../../../apps/slides/slides-serv
 import { spawnCommand } from '../command.ts';
 import { copyCheckout } from '../copied-checkout.ts';
 import { ROOT } from '../../../workspace/system/paths.js';
+import { fetchUnpooled } from '../fetch-unpooled.ts';
 
 const folder = new URL('../../../../slides/', import.meta.url);
 const files = readdirSync(folder).filter((file) => /^\d\d-.*\.md$/.test(file));
@@ -26,7 +27,7 @@ describe('the server of the slides', () => {
   afterAll(() => server.close());
 
   async function page(path: string): Promise<string> {
-    const response = await fetch(new URL(path, server.url));
+    const response = await fetchUnpooled(new URL(path, server.url));
     expect(response.status, path).toBe(200);
     return response.text();
   }
@@ -50,7 +51,7 @@ describe('the server of the slides', () => {
   });
 
   test('answers 404 to an address that is not there', async () => {
-    expect((await fetch(new URL('/nothing-here', server.url))).status).toBe(404);
+    expect((await fetchUnpooled(new URL('/nothing-here', server.url))).status).toBe(404);
   });
 
   test('takes the next free port when the first is taken', async () => {

@@ -9,6 +9,7 @@ import { copyCheckout } from '../copied-checkout.ts';
 import { distinctReleases, storedBy } from './released.ts';
 import { terminal } from '../terminal.ts';
 import { hasTmux } from '../../verify/installed.ts';
+import { fetchUnpooled } from '../fetch-unpooled.ts';
 
 const checkout = copyCheckout();
 afterAll(checkout.remove);
@@ -57,9 +58,11 @@ test.runIf(hasTmux() && oldFiles)('curl writes and reads at the door of 35043ce'
   const command = `'${process.execPath}' harness/cli/launch.js live 11 --from solutions`;
   const screen = terminal(command, { cwd: checkout.root });
   const [address = ''] = /http\S+/.exec(await screen.says(/curl -d blue http\S+\s/)) ?? [];
-  expect((await fetch(address)).status).toBe(404);
-  expect(await (await fetch(address, { method: 'POST', body: 'blue' })).text()).toBe('done\n');
-  expect(await (await fetch(address)).text()).toBe('blue\n');
+  expect((await fetchUnpooled(address)).status).toBe(404);
+  expect(await (await fetchUnpooled(address, { method: 'POST', body: 'blue' })).text()).toBe(
+    'done\n',
+  );
+  expect(await (await fetchUnpooled(address)).text()).toBe('blue\n');
   screen.press('q');
   await screen.says('it ended with');
 });
