@@ -127,11 +127,12 @@ interface TestError {
   readonly message?: string;
   readonly diff?: string;
   readonly stack?: string;
+  readonly cause?: TestError;
 }
 
 /**
  * The results of one test file. A failure's message is enough for an exercise's author. With `isAll`, the whole harness
- * is checked, and its maintainers also get the test's file and line.
+ * is checked, and its maintainers also get the test's file and line, and the error's cause.
  */
 function checksIn(module: TestModule, isAll: boolean): readonly CheckResult[] {
   const file = relative(ROOT, module.moduleId);
@@ -162,9 +163,10 @@ function failure(
   errors: readonly TestError[],
   isAll: boolean,
 ): readonly CheckResult[] {
-  const lines = errors.flatMap(({ message, diff, stack = '' }) => {
+  const lines = errors.flatMap(({ message, diff, stack = '', cause }) => {
     const places = stack.split('\n').filter((line) => /^ +at (?!.*node_modules)/.test(line));
-    return [message ?? [], diff ?? [], isAll ? places.slice(0, 3) : []].flat();
+    const details = places.slice(0, 3).concat(cause?.message ? `Caused by: ${cause.message}` : []);
+    return [message ?? [], diff ?? [], isAll ? details : []].flat();
   });
   return errors.length === 0 ? [] : [{ name, state: 'failed', why: lines.join('\n') }];
 }

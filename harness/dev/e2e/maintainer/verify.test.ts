@@ -131,6 +131,10 @@ describe('--changed', () => {
       for (const name of readdirSync(folder, { recursive: true, encoding: 'utf8' }))
         if (/(?<!mistakes\.mutation|core-solutions|explore\.slow)\.test\.ts$/.test(name))
           rmSync(join(folder, name));
+    checkout.write(
+      'harness/base/failing.test.ts',
+      "throw new Error('fetch failed', { cause: new Error('ECONNRESET') });\n",
+    );
     commitFiles(checkout.root);
     // It's a link here, and .gitignore only has the folder.
     checkout.write('.git/info/exclude', 'node_modules');
@@ -163,9 +167,13 @@ describe('--changed', () => {
     expect(said).toMatch(/ \d{2,3} passed/);
   });
 
-  test('fails for a slip in a subfolder of checks/, with its place, and for nothing else', () => {
+  test('fails for a slip in a subfolder of checks/, with its place, and for no other exercise', () => {
     expect(failures.join()).toContain(`exercises/97-slip${SLIP}`);
-    expect(failures.filter((text) => !text.includes('97-slip'))).toEqual([]);
+    expect(failures.filter((text) => !/97-slip|failing\.test/.test(text))).toEqual([]);
+  });
+
+  test("tells the cause of an error in the harness's own tests", () => {
+    expect(failures).toContainEqual(expect.stringMatching(/fetch failed .*Caused by: ECONNRESET/));
   });
 
   test('warns of a false that means "holds"', () => {
