@@ -1,6 +1,6 @@
 import { execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { connect, createServer } from 'node:net';
+import { connect, createServer, type Socket } from 'node:net';
 import { promisify } from 'node:util';
 import { expect, onTestFinished, test } from 'vitest';
 import { spawnCommand } from '../command.ts';
@@ -60,7 +60,7 @@ test.skipIf(missing !== undefined)(
     const alive = ports.filter((_, i) => `s${i + 1}` !== killed);
     const connections = alive.map((port) => connect(port, '127.0.0.1').resume());
     await Promise.all(connections.map((connection) => once(connection, 'connect')));
-    const areGone = Promise.all(connections.map((connection) => once(connection, 'close')));
+    const areGone = Promise.all(connections.map(waitUntilClosed));
     screen.press('C-c');
     await screen.says('it ended with 130');
     await areGone;
@@ -85,6 +85,13 @@ test('a comparison without etcd judges the log, and says how to get the other co
   expect(stdout).not.toMatch(/.{81}/);
   expect(exitCode).toBe(0);
 });
+
+/** If a server dies before it has accepted a connection, the system closes that one with a reset. */
+async function waitUntilClosed(connection: Socket): Promise<void> {
+  await once(connection, 'close').catch((error: NodeJS.ErrnoException) => {
+    if (error.code !== 'ECONNRESET') throw error;
+  });
+}
 
 /** Listens at a port until the test ends, unless somebody else does already. */
 async function occupy(port: number): Promise<void> {
