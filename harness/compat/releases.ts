@@ -36,4 +36,5 @@ export const RELEASES: readonly Release[] = [
   { commit: '13d6579e', version: '0.10.0' },
   { commit: 'acbc6779', version: '0.11.0' },
   { commit: '8615d7b3', version: '0.12.0' },
+  { commit: 'a7b5c107', version: '0.13.0' },
 ];
