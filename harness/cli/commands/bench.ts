@@ -7,6 +7,7 @@ import { measureOpenings } from '../../dev/bench/openings.ts';
 import { plantedBugs } from '../../dev/bench/planted/index.ts';
 import { compareTactics } from '../../dev/bench/planted/tactics.ts';
 import { timeProjector } from '../../dev/bench/room.ts';
+import { measureSeeds } from '../../dev/bench/seeds.ts';
 import { suspects } from '../../dev/bench/suspects.ts';
 import { firstReds, wholeTests } from '../../dev/bench/waiting.ts';
 import { environment, print, setExitCode } from '../../base/invocation.js';
@@ -22,6 +23,7 @@ const BENCHMARKS = [
   'suspects',
   'bugs',
   'openings',
+  'seeds',
 ] as const;
 
 export const command = new Command()
@@ -29,7 +31,7 @@ export const command = new Command()
   .addArgument(
     new Argument(
       '[what]',
-      "measures instead the wait for a whole run, the wait from a save to a counterexample, the wait for a type error in the browser, the wait for a lab to redraw, the wait for a room's projector, how often a failure shows the faulty line, how many planted bugs fuzz finds, or how reliably the test files' opening properties find classic mistakes",
+      "measures instead the wait for a whole run, the wait from a save to a counterexample, the wait for a type error in the browser, the wait for a lab to redraw, the wait for a room's projector, how often a failure shows the faulty line, how many planted bugs fuzz finds, how reliably the test files' opening properties find classic mistakes, or whether the solutions pass with any seed",
     ).choices(BENCHMARKS),
   )
   .argument('[which]', 'only this exercise. For bugs: a seed')
@@ -41,12 +43,13 @@ export const command = new Command()
     if (what === 'room') return timeProjector(printLine, findExercise(query ?? '02'));
     if (what === 'editor') return editorErrors(printLine, findExercise(query ?? '22'));
     const chosen = query === undefined ? exercises() : [findExercise(query)];
-    if (what !== 'openings')
+    if (what !== 'openings' && what !== 'seeds')
       return { tests: wholeTests, saves: firstReds, labs: timeLabRedraws, suspects }[what](
         printLine,
         chosen,
       );
-    if (!(await measureOpenings(printLine, chosen))) setExitCode(1);
+    const measure = { openings: measureOpenings, seeds: measureSeeds }[what];
+    if (!(await measure(printLine, chosen))) setExitCode(1);
   });
 
 async function findBugs(seed: string | undefined): Promise<void> {

@@ -52,6 +52,8 @@ export interface ExploreOptions {
   readonly found?: (play: () => Pick<PathReplay, 'trace'>) => void;
   /** Gets the name of each timer that was set, and whether it could ever run out. Only if nothing was violated. */
   readonly onTimer?: (name: string, hasFired: boolean) => void;
+  /** Gets the number of states once the search could stop, and may ask it to go on. `MAX_STATES` still ends it. */
+  readonly goesOn?: (states: number) => boolean;
 }
 
 /** The extent of a search. */
@@ -145,6 +147,7 @@ class ModelChecker {
   readonly #firstStates: number;
   readonly #found: ExploreOptions['found'];
   readonly #onTimer: ExploreOptions['onTimer'];
+  readonly #goesOn: ExploreOptions['goesOn'];
   readonly #keepsIgnored: boolean;
   #generated = 0;
   /** The combinations of local states that `watch.state` has accepted. Many states differ only in their messages. */
@@ -154,12 +157,13 @@ class ModelChecker {
 
   constructor(
     exploration: Exploration<never>,
-    { keepsIgnored = false, found, onTimer }: ExploreOptions,
+    { keepsIgnored = false, found, onTimer, goesOn }: ExploreOptions,
     readsClock: boolean,
   ) {
     this.#exploration = exploration;
     this.#found = found;
     this.#onTimer = onTimer;
+    this.#goesOn = goesOn;
     this.#keepsIgnored = keepsIgnored;
     this.#limits = limitsOf(exploration);
     const { watch } = exploration as { watch?: StateMonitor<unknown> };
@@ -353,8 +357,10 @@ class ModelChecker {
     const { firstStates, deepEnough = firstStates === undefined ? undefined : 0 } =
       this.#exploration;
     if (deepEnough !== undefined) {
+      const { size } = this.#store;
+      const hasRoom = size < MAX_STATES && this.#steps.runs < MAX_HANDLERS;
+      if (hasRoom && (steps < deepEnough || this.#goesOn?.(size))) return undefined;
       if (steps >= deepEnough) return { verdict: 'holds', all: false, ...this.#covered() };
-      if (this.#store.size < MAX_STATES && this.#steps.runs < MAX_HANDLERS) return undefined;
     }
     return { verdict: 'not decided', steps, field: this.#steps.mostVaried(), ...this.#covered() };
   }

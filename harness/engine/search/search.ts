@@ -9,7 +9,7 @@ import { beginRun } from '../simulator/runaway.ts';
 import { count } from '../simulator/show.ts';
 import type { Trace } from '../simulator/trace.ts';
 import { work } from '../simulator/work.ts';
-import { notCovered, findUndeclaredSituation } from './coverage.ts';
+import { Coverage, findUndeclaredSituation, MAX_EFFORT } from './coverage.ts';
 import { type Check, type GivenCheck, splitCheck } from '../checks/given.ts';
 import type { SearchTarget } from './search-target.ts';
 import { type GeneratedLists, RandomSearch, type StoredLists } from './random-search.ts';
@@ -280,7 +280,6 @@ function tryModelChecking(
 ): SearchResult {
   const coveredNow = beginCovering();
   let states = 0;
-  let all = true;
   let answer: Explored | undefined;
   let rerun: SearchResult['rerun'];
   const found = (play: () => Pick<RunFailure, 'trace'>) => {
@@ -292,13 +291,17 @@ function tryModelChecking(
   const timers: FiredTimers = new Map();
   const onTimer = noteTimer.bind(undefined, timers);
   let models: ReturnType<typeof explorations> = [];
+  /** The systems whose search has stopped early, each with the number of states that it has tried. */
+  const unfinished = new Map<(typeof models)[number], number>();
+  const findMissing = () => Object.keys(covers).find((name) => !coveredNow.has(name));
   let failure = runCheckOnce(id, () => {
     models = explorations();
     if (models.length === 0) refuseSlip('There is no system to check. Return at least one.');
     for (const [nth, exploration] of models.entries()) {
       const known = searched[nth];
       if (known !== undefined) {
-        [states, all] = [states + known.states, all && known.all];
+        states += known.states;
+        if (!known.all) unfinished.set(exploration, known.states);
         for (const name of known.covered) cover(name);
         for (const { name, hasFired } of known.timers) onTimer(name, hasFired);
         continue;
@@ -308,8 +311,18 @@ function tryModelChecking(
       const system = isQuick ? { ...exploration, firstStates, deepEnough: 0 } : exploration;
       answer = explore(system, { found, onTimer });
       states += answer.states;
-      if (answer.verdict !== 'holds') break;
-      all &&= answer.all;
+      if (answer.verdict !== 'holds') return;
+      if (!answer.all) unfinished.set(exploration, answer.states);
+    }
+    // Code with more states than ours may only reach a situation beyond the first ones.
+    for (const [system, tried] of unfinished) {
+      if (isQuick || findMissing() === undefined) return;
+      beginRun(true);
+      const goesOn = (size: number) => size < MAX_EFFORT * tried && findMissing() !== undefined;
+      answer = explore(system, { found, onTimer, goesOn });
+      states += answer.states - tried;
+      if (answer.verdict !== 'holds') return;
+      if (answer.all) unfinished.delete(system);
     }
   });
   if (answer?.verdict === 'violated') failure ??= failureAt(answer);
@@ -322,7 +335,7 @@ function tryModelChecking(
     );
   }
   failure ??= findUndeclaredSituation(id, covers, coveredNow);
-  const missing = Object.keys(covers).find((name) => !coveredNow.has(name));
+  const missing = findMissing();
   if (missing !== undefined && !isQuick) {
     failure ??= withoutRun(
       'not decided',
@@ -332,7 +345,7 @@ function tryModelChecking(
   const covered = Object.fromEntries(
     Object.keys(covers).map((name) => [name, coveredNow.has(name) ? 1 : 0]),
   );
-  const explored = { states, all: all && failure === undefined };
+  const explored = { states, all: unfinished.size === 0 && failure === undefined };
   const tried = failure === undefined ? whatWasTried(explored, models, timers) : undefined;
   return { failure, covered, explored, tried, rerun };
 }
@@ -345,11 +358,8 @@ function tryGenerated(
   { quick = false, ...options }: SearchOptions,
 ): SearchResult {
   const numRuns = options.runs ?? check.runs ?? usualRuns;
-  const counts: Record<string, number> = Object.fromEntries(
-    Object.keys(covers).map((name) => [name, 0]),
-  );
+  const coverage = new Coverage(covers);
   let runs = 0;
-  let countedRuns = 0;
   /** A failure that ends the search without shrinking, such as unwritten code or a generator's error. */
   let fatalFailure: RunFailure | undefined;
   const searching = new RandomSearch(options.shrinks);
@@ -357,7 +367,7 @@ function tryGenerated(
     values,
     USUAL_SEED,
   ]);
-  let maxWork = work.done + numRuns * (check.workPerRun ?? Infinity);
+  let maxWork = Infinity;
 
   const stuck: [GeneratedLists, runSeed: number][] = [];
   let firstFailing: number | undefined;
@@ -376,10 +386,7 @@ function tryGenerated(
     const failure = runCheckOnce(id, () => check.run(values), runSeed);
     runs++;
     fatalFailure = findUndeclaredSituation(id, covers, coveredNow);
-    if (check.countsForCoverage?.() ?? true) {
-      countedRuns++;
-      for (const name of coveredNow) if (Object.hasOwn(counts, name)) (counts[name] as number)++;
-    }
+    if (check.countsForCoverage?.() ?? true) coverage.addRun(coveredNow);
     if (failure?.how === 'to do') fatalFailure = failure;
     if (failure === undefined || fatalFailure !== undefined) return undefined;
     firstFailing ??= runs;
@@ -390,9 +397,19 @@ function tryGenerated(
     beginShrinking();
     return failure;
   };
+  const playBatch = (batchSeed: number, fixed: typeof examples) => {
+    maxWork = work.done + numRuns * (check.workPerRun ?? Infinity);
+    if (check.chooseRuns) searching.follow(check.chooseRuns(batchSeed, options.runs), play);
+    else searching.run(check.values, { seed: batchSeed, numRuns, examples: fixed }, play);
+  };
+  const playsOn = () =>
+    !(quick || searching.found || fatalFailure || firstStuck) &&
+    (coverage.needsMoreRuns() || (check.unseen?.size ?? 0) > 0);
   try {
-    if (check.chooseRuns) searching.follow(check.chooseRuns(seed, options.runs), play);
-    else searching.run(check.values, { seed, numRuns, examples }, play);
+    playBatch(seed, examples);
+    coverage.endPlannedRuns();
+    for (let nth = 1; nth < MAX_EFFORT && playsOn(); nth++)
+      playBatch(seed + nth * BATCH_SEED_STEP, []);
     const [shortest] = stuck.sort(([a], [b]) => a.flat().length - b.flat().length);
     if (shortest && !searching.found && !fatalFailure) {
       beginShrinking();
@@ -412,16 +429,12 @@ function tryGenerated(
   const rerun = () => runCheckOnce(id, () => check.run(last?.values ?? []), last?.runSeed);
   const found = withStateChanges(last?.failure, rerun);
   return {
-    failure:
-      fatalFailure ??
-      found ??
-      firstStuck ??
-      (quick ? undefined : notCovered(covers, counts, countedRuns)),
+    failure: fatalFailure ?? found ?? firstStuck ?? (quick ? undefined : coverage.failure()),
     runs,
     failsAfterExamples:
       failing !== undefined && examples.length > 0 && (firstFailing ?? 0) > examples.length,
     schedule: scheduleOf((failing && check.forStored?.(failing)) ?? check, found, failing),
-    covered: counts,
+    covered: coverage.counts,
     failing,
     rerun: failing && rerun,
   };
@@ -430,6 +443,8 @@ function tryGenerated(
 /** For a check with `workPerRun`: the runs that any code gets, and the work for shrinking, which takes about a second. */
 const MIN_RUNS = 10;
 const SHRINKING_WORK = 1_500_000;
+/** The distance between the seeds of a search's batches, so that searches with neighbouring seeds share no runs. */
+const BATCH_SEED_STEP = 1_000_003;
 /** For a quick look: random runs, and states of each system. */
 const QUICK_RUNS = 10;
 const QUICK_STATES = 500;

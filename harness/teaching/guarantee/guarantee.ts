@@ -49,8 +49,9 @@ export interface GuaranteeOptions {
   /** The number of random runs. Default: 200. If `fuzzing` is the only kind of check, it raises that budget. */
   readonly runs?: number;
   /**
-   * Coverage: the situations that really test the guarantee, each with the percentage of the runs in which it must
-   * happen. The check reports them with `covered(name)`. If they're too rare, the verdict is *not decided*.
+   * Coverage: the situations that really test the guarantee, each with the percentage of `runs` in which it must
+   * happen. The check reports them with `covered(name)`. If too few runs reach one, the search plays on, for up to ten
+   * times its runs. Only if it's still short of that number is the verdict *not decided*.
    */
   readonly covers?: Readonly<Record<string, number>>;
 }

@@ -3,6 +3,7 @@ import type { Exploration } from '../../engine/model-checker/exploration.ts';
 import { faultPlans } from '../../engine/faults/fault-plans.ts';
 import { listOf, Lists } from '../../engine/faults/lists.ts';
 import { simulate } from '../../engine/faults/simulate.ts';
+import { fuzzing } from '../../compat/fuzzing.ts';
 import { Process } from '../../engine/simulator/process.ts';
 import { given, type Check } from '../../engine/checks/given.ts';
 import {
@@ -169,20 +170,86 @@ describe('to do', () => {
 });
 
 describe('not decided', () => {
+  const OVERLAP = 'two proposers overlapped';
+  const options = { runs: 40, covers: { [OVERLAP]: 10 } };
+
   test.each([
-    [3, 'In only 3 of 40 runs two proposers overlapped'],
-    [0, 'In none of 40 runs two proposers overlapped'],
-  ])('nothing broke, but what it takes happened in %i of 40 runs', async (times, words) => {
+    [3, `In only 3 of 400 runs ${OVERLAP}, and that has to happen in at least 4.`],
+    [0, `In none of 200 runs ${OVERLAP}`],
+  ])('nothing broke, but what it takes only happened in %i runs', async (times, words) => {
     let run = 0;
     const check = given(numbers, () => {
-      if (run++ < times) covered('two proposers overlapped');
+      if (run++ < times) covered(OVERLAP);
     });
-    const outcome = await judged(check, { runs: 40, covers: { 'two proposers overlapped': 10 } });
+    const outcome = await judged(check, options);
     expect(outcome).toMatchObject({ verdict: 'not decided', points: 0 });
     expect(outcome.story.replace(/\s+/g, ' ')).toContain(
       `Not decided: nothing broke, but the runs hardly tested this guarantee. ${words}`,
     );
   });
+
+  test.each([
+    ['holds', () => covered(OVERLAP)],
+    ['violated', () => violated('Two values were chosen.')],
+  ])('a search that is short of a situation plays on, and then it %s', async (verdict, later) => {
+    let run = 0;
+    const check = given(numbers, () => {
+      if (run++ >= 40) later();
+    });
+    expect(await judged(check, options)).toMatchObject({ verdict });
+  });
+
+  test('a search plays no more than its runs if those cover enough', async () => {
+    const check = given(numbers, () => covered(OVERLAP));
+    expect(await judged(check, options)).toMatchObject({ verdict: 'holds', runs: 40 });
+  });
+
+  test.each(['covers', 'sometimes'])('fuzzing plays on for its %s', async (kind) => {
+    let towns = 0;
+    const isLate = () => towns > 30;
+    const check = fuzzing(
+      {
+        processes: { athens: () => (towns++, new Town()) },
+        faults: ['crash'],
+        invariant: () => (kind === 'covers' && isLate() && covered(OVERLAP), true),
+        ...(kind === 'sometimes' && { sometimes: { [OVERLAP]: isLate } }),
+      },
+      { budget: 5 },
+    );
+    const outcome = await judged(check, kind === 'covers' ? { covers: options.covers } : {});
+    expect(outcome.verdict, outcome.story).toBe('holds');
+    expect(outcome.runs).toBeGreaterThan(5);
+  });
+
+  test.each([
+    [50, 'holds'],
+    [500, 'not decided'],
+  ])(
+    'model checking looks beyond its first 10 states for what only state %i covers: %s',
+    async (far, verdict) => {
+      class Counter extends Process<number> {
+        override start(): void {
+          if (this.id === 'anna') this.send('ben', 1);
+        }
+        receive(count: number, from: string): void {
+          this.send(from, count + 1);
+        }
+      }
+      const next = (seen: number, { message }: { message: unknown }) => {
+        if (message === far) covered('it got far');
+        return seen;
+      };
+      const [guarantee] = await collect(async () =>
+        exhaustive('counts', 'It counts.', { covers: ['it got far'] }, () => ({
+          processes: { anna: Counter, ben: Counter },
+          watch: { kinds: ['send'], start: 0, next },
+          firstStates: 10,
+        })),
+      );
+      const outcome = judge(guarantee!);
+      expect(outcome.verdict, outcome.story).toBe(verdict);
+    },
+  );
 
   test('there were no runs at all', async () => {
     expect(await judged(holds, {}, { runs: 0 })).toMatchObject({ verdict: 'not decided', runs: 0 });
