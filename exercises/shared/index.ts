@@ -55,6 +55,7 @@ export {
   isLogBehind,
   LEADER_SILENCE_MS,
   POSTPONED_MS,
+  MAX_DELAY_MS,
 } from './election/protocol.ts';
 export {
   ELECTION_OBLIGATIONS,
@@ -62,6 +63,7 @@ export {
   type MonitorSetting,
   ElectionMonitor,
 } from './election/monitor.ts';
+export { LESSON_RULES, type LessonRule } from './election/obligations.ts';
 export {
   ELECTION_LABELS,
   FORMER_ELECTION_LABELS,
@@ -95,6 +97,7 @@ export {
 } from './election/tables.ts';
 export { LOG_CELL, drawnCluster, electionVariants } from './election/variants.ts';
 export { SAMPLE_LOGS, anySeat, firstSeatOf, walkInPhases } from './election/walks.ts';
+export { withShortTimersAtOnce } from './election/short-timers.ts';
 export { writtenTerm } from './election/written-term.ts';
 export { historyOf, historyAfter, checkHistory, notLinearizable } from './linearizable-history.ts';
 export {

@@ -28,6 +28,25 @@ const ONE_ENTRY = [
   'entries: this.log.slice(prevLogIndex, prevLogIndex + 1),',
 ] as const;
 
+/** Sends a heartbeat without entries. */
+const SEND_EMPTY = [
+  '  sendToAll(): void {',
+  `  sendEmpty(peer: ProcessId, prevLogIndex: number): void {
+    this.send(peer, {
+      type: 'AppendEntries',
+      term: this.currentTerm,
+      leaderId: this.id,
+      prevLogIndex,
+      prevLogTerm: this.termAt(prevLogIndex),
+      entries: [],
+      leaderCommit: Math.min(prevLogIndex, this.commitIndex),
+    });
+  }
+
+  sendToAll(): void {`,
+] as const;
+const HEARTBEAT = "    this.setTimer('heartbeat', heartbeatMs);\n    this.sendToAll();";
+
 export default alsoRight(
   {
     'is built on the election of exercise 06': [
@@ -222,6 +241,118 @@ export default alsoRight(
     'goes back to what is committed': [
       'const matchIndex = Math.max(0, Math.min(prevLogIndex - 1, this.lastLogIndex));',
       'const matchIndex = this.commitIndex;',
+    ],
+  },
+  {
+    // etcd-io/raft, raft.go.
+    'answers with its commitIndex if a message begins below that': [
+      '    const first = entries.findIndex',
+      '    if (prevLogIndex < this.commitIndex) return this.reply(from, true, this.commitIndex);\n    const first = entries.findIndex',
+    ],
+    'sends empty heartbeats, and entries once the answer shows that they are missing, as etcd does':
+      [
+        SEND_EMPTY,
+        ['  /** TODO 1 (§5.3)', '  asked = new Set<ProcessId>();\n\n  /** TODO 1 (§5.3)'],
+        [
+          HEARTBEAT,
+          `    this.setTimer('heartbeat', heartbeatMs);
+    for (const [peer, confirmed] of this.matchIndex) {
+      if (confirmed === 0) this.sendEntries(peer);
+      else this.sendEmpty(peer, confirmed);
+      if (confirmed > 0) this.asked.add(peer);
+    }`,
+        ],
+        [
+          '      this.advanceCommitIndex();\n    } else',
+          '      this.advanceCommitIndex();\n      if (this.asked.delete(from) && matchIndex < this.lastLogIndex) this.sendEntries(from);\n    } else',
+        ],
+      ],
+  },
+  {
+    // hashicorp/raft, replication.go.
+    'keeps its heartbeats apart from replication, which has its own timer, as HashiCorp does': [
+      SEND_EMPTY,
+      [
+        HEARTBEAT,
+        `    this.setTimer('heartbeat', heartbeatMs);
+    this.setTimer('replicate', 20);
+    for (const peer of this.peers) this.sendEmpty(peer, 0);`,
+      ],
+      [
+        "      case 'heartbeat':",
+        "      case 'replicate':\n        if (this.state === 'leader') this.sendToAll();\n        return;\n      case 'heartbeat':",
+      ],
+      [
+        '    const known = this.matchIndex',
+        '    if (success && matchIndex === 0) return;\n    const known = this.matchIndex',
+      ],
+    ],
+  },
+  {
+    // logcabin/logcabin, Server/RaftConsensus.cc.
+    'sends no entries before a follower has said yes': [
+      [
+        'entries: this.log.slice(prevLogIndex),',
+        'entries: this.agreed.has(peer) ? this.log.slice(prevLogIndex) : [],',
+      ],
+      ['  /** TODO 1 (§5.3)', '  agreed = new Set<ProcessId>();\n\n  /** TODO 1 (§5.3)'],
+      [
+        "    this.cancelTimer('election');",
+        "    this.cancelTimer('election');\n    this.agreed.clear();\n    this.answered.clear();\n    this.setTimer('step down', electionTimeoutMs.max);",
+      ],
+      [
+        '      this.advanceCommitIndex();\n    } else',
+        '      this.agreed.add(from);\n      this.advanceCommitIndex();\n    } else',
+      ],
+    ],
+    'steps down into the next term if it hears from no majority, as LogCabin does': [
+      ['  /** TODO 2 (§5.3)', '  answered = new Set<ProcessId>();\n\n  /** TODO 2 (§5.3)'],
+      [
+        '    const known = this.matchIndex',
+        `    if (2 * (this.answered.add(from).size + 1) > this.everyone.length) {
+      this.answered.clear();
+      this.setTimer('step down', electionTimeoutMs.max);
+    }
+    const known = this.matchIndex`,
+      ],
+      [
+        "      case 'heartbeat':",
+        "      case 'step down':\n        if (this.state === 'leader') this.seeTerm(this.currentTerm + 1);\n        return;\n      case 'heartbeat':",
+      ],
+    ],
+  },
+  {
+    // apache/ratis, RaftServerImpl.java.
+    'flushes a moment after it takes entries, and only answers then, as Ratis does': [
+      [
+        '      this.saveLog();\n    }\n    const matchIndex = prevLogIndex + entries.length;',
+        `      this.unanswered.push([request, from]);
+      return this.setTimer('flush', 2);
+    }
+    if (this.unanswered.length > 0) return void this.unanswered.push([request, from]);
+    const matchIndex = prevLogIndex + entries.length;`,
+      ],
+      [
+        '  sendToAll(): void {',
+        `  unanswered: (readonly [AppendEntries, ProcessId])[] = [];
+
+  flush(): void {
+    if (this.unanswered.length === 0) return;
+    this.cancelTimer('flush');
+    this.saveLog();
+    for (const [request, from] of this.unanswered.splice(0)) this.handleAppendEntries(request, from);
+  }
+
+  sendToAll(): void {`,
+      ],
+      [
+        '    this.seeTerm(message.term);',
+        '    if (message.term > this.currentTerm) this.flush();\n    this.seeTerm(message.term);',
+      ],
+      [
+        "      case 'election':\n",
+        "      case 'flush':\n        return this.flush();\n      case 'election':\n        this.flush();\n",
+      ],
     ],
   },
 );

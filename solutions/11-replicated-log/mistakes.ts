@@ -159,6 +159,8 @@ export default mistakes({
   'sends its whole log with every heartbeat': {
     edit: ['const prevLogIndex = (this.nextIndex.get(peer) ?? 1) - 1;', 'const prevLogIndex = 0;'],
     breaks: 'repair',
+    breaksNoOther: true,
+    isUnsafe: false,
     lesson:
       'It works, until the log has a million entries. The follower has said what it has, so send it the rest.',
   },

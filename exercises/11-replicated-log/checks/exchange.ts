@@ -1,20 +1,27 @@
 // The steps that verbs are made of. In a schedule, the network holds every message until one of these delivers it.
 import {
+  deliverEach,
   hangs,
   impossible,
   isRunning,
   type PlayedRow,
   type ProcessId,
+  roundTrip,
+  type Sent,
   show,
   stuck,
+  talk,
 } from '#harness';
-import { heartbeatMs, type RaftServer } from '../replicated-log.ts';
+import { type AppendEntriesReply, heartbeatMs, type RaftServer } from '../replicated-log.ts';
 import { MAX_EVENTS } from './cluster.ts';
-import { lastIndexIn, type RaftRun, sharedPrefixLength } from './state.ts';
+import {
+  lastIndexIn,
+  type RaftFact,
+  type RaftHistory,
+  type RaftRun,
+  sharedPrefixLength,
+} from './state.ts';
 import { describeLastMessage, showLog, whyGivenUp } from './wording.ts';
-
-/** Messages, by the trace entries of their sending. */
-export type Sent = readonly { readonly index: number }[];
 
 /** Heartbeats without any progress, until a run counts as stuck. */
 export const MAX_IDLE_HEARTBEATS = 20;
@@ -45,14 +52,6 @@ export const knowsLaterTerm = (run: RaftRun, peer: ProcessId, than: ProcessId) =
 /** Lets the time of one heartbeat pass. */
 export const awaitHeartbeat = (run: RaftRun) => run.runFor(heartbeatMs).settle();
 
-/** The messages arrive one by one, and the run is judged after each. */
-export function deliver(run: RaftRun, messages: Sent): void {
-  for (const each of messages) {
-    run.arrive(each);
-    run.settle();
-  }
-}
-
 export function campaign(run: RaftRun, id: ProcessId): void {
   if (!isRunning(run.trace, id, 'election')) impossible(`${id} has no election timer running`);
   run.fire(id, 'election').settle();
@@ -63,45 +62,68 @@ export function campaign(run: RaftRun, id: ProcessId): void {
  * one, which is returned.
  */
 export function deliverNewest(run: RaftRun, id: ProcessId, peer: ProcessId): Sent {
-  let requests = run.newest(id, peer);
-  if (requests.length === 0) requests = awaitHeartbeat(run).newest(id, peer);
-  let answer: Sent = [];
-  for (const request of requests) {
-    deliver(run, [...answer, request]);
-    answer = run.newest(peer, id);
-  }
-  return answer;
+  const requests = run.newest(id, peer);
+  return roundTrip(run, id, requests.length > 0 ? requests : awaitHeartbeat(run).waiting(id, peer));
 }
 
 /**
- * Plays round trips until the follower confirms the leader's whole log, or knows a later term. Returns its last
- * reply, undelivered. Fails the test if the two make no progress.
+ * Lets a leader and a follower talk until the follower has confirmed the leader's whole log, or knows a later term.
+ * Returns its last reply, undelivered. Fails the test if the two make no progress.
  */
 export function catchUp(run: RaftRun, leader: ProcessId, peer: ProcessId): Sent {
-  const { history } = run;
-  const rounds: string[] = [];
-  for (let idle = 0; idle < MAX_IDLE_HEARTBEATS; idle++) {
-    requireLeader(run, leader);
-    const thisRound = history.since({ index: run.trace.length - 1 });
-    const answer = deliverNewest(run, leader, peer);
-    const reply = thisRound.last('AppendEntriesReply', { by: peer });
-    const lastLogIndex = logInMemory(run, leader).length;
-    const hasAll = reply?.success && reply.matchIndex >= lastLogIndex;
-    if (hasAll || knowsLaterTerm(run, peer, leader)) return answer;
-    deliver(run, answer);
-    // Going back or forward through the log is progress. A round that only repeats the last one may need a heartbeat.
-    const place = Math.min(thisRound.last('got AppendEntries')?.prevLogIndex ?? 0, lastLogIndex);
-    const round = `${place} ${reply?.success} ${history.all('crash').length}`;
-    if (reply && round === rounds.at(-1)) awaitHeartbeat(run);
-    if (!rounds.includes(round)) idle = 0;
-    rounds.push(round);
-  }
   requireLeader(run, leader);
-  return failNeverCaughtUp(run, leader, peer);
+  const { history } = run;
+  const term = history.state.leads[leader]!;
+  const news = history.since({ index: run.trace.length - 1 });
+  const lastLogIndex = () => logInMemory(run, leader).length;
+  const confirmsAll = (reply: Omit<AppendEntriesReply, 'type'>) =>
+    reply.success && reply.matchIndex >= lastLogIndex();
+  const visited = new Set<string>();
+  const visit = (how: unknown, index: number) =>
+    visited.add(`${how} ${Math.max(0, Math.min(index, lastLogIndex()))}`);
+  let answers: Sent = [];
+  const isOver = () => {
+    if (!news.last('got AppendEntries', { by: peer, peer: leader })) return false;
+    if (knowsLaterTerm(run, peer, leader)) return true;
+    // Once a leader knows that a follower has its whole log, its heartbeats needn't ask about the log's end again.
+    const known = history.all('got AppendEntriesReply', { by: leader, peer, term });
+    const last = news.last('AppendEntriesReply', { by: peer });
+    return last && (confirmsAll(last) || (last.success && known.some(confirmsAll)));
+  };
+  const beganMs = run.nowMs;
+  const playRound = () => {
+    // A leader that steps down for lack of answers ends the row. That's no excuse if it has asked for none.
+    const last = history.last('AppendEntries', { by: leader, peer });
+    const isSilent = last && run.nowMs - Math.max(last.at, beganMs) > 2 * heartbeatMs;
+    if (isSilent && !history.state.leads[leader] && !news.last('crash')) failSilent(run, last);
+    requireLeader(run, leader);
+    const round = history.since({ index: run.trace.length - 1 });
+    answers = roundTrip(run, leader, run.waiting(leader, peer));
+    if (isOver()) return;
+    deliverEach(run, answers);
+    answers = [];
+    // Going back or forward through the log is progress. So is a crash, after which a server has to begin again.
+    for (const { prevLogIndex } of round.all('got AppendEntries')) visit('asked', prevLogIndex);
+    for (const { success, matchIndex } of round.all('AppendEntriesReply'))
+      visit(success, matchIndex);
+    return `${visited.size} ${history.all('crash').length}`;
+  };
+  const patienceMs = MAX_IDLE_HEARTBEATS * heartbeatMs;
+  if (talk(run, leader, { isOver, playRound, patienceMs })) return answers;
+  requireLeader(run, leader);
+  return failNeverCaughtUp(run, leader, peer, news);
 }
 
-/** Fails the test, and says where replication is stuck: no message, no heartbeat, a missing entry, or no yes. */
-function failNeverCaughtUp(run: RaftRun, leader: ProcessId, peer: ProcessId): never {
+/**
+ * Fails the test, and says where replication is stuck: no message, no heartbeat, a missing entry, or no yes. `news` is the
+ * history since the two could talk.
+ */
+function failNeverCaughtUp(
+  run: RaftRun,
+  leader: ProcessId,
+  peer: ProcessId,
+  news: RaftHistory,
+): never {
   const { history } = run;
   const [leaderLog, peerLog] = [logInMemory(run, leader), history.state.logs[peer]!];
   const firstMissing = sharedPrefixLength(leaderLog, peerLog) + 1;
@@ -115,20 +137,27 @@ function failNeverCaughtUp(run: RaftRun, leader: ProcessId, peer: ProcessId): ne
     const sentence = `${leader} leads, but never sent ${peer} an AppendEntries.${instead}`;
     stuck(sentence, run.trace, run.trace.events[(other ?? due)?.index ?? -1]);
   }
-  if (run.nowMs - last.at >= MAX_IDLE_HEARTBEATS * heartbeatMs)
-    hangs(
-      run,
-      leader,
-      `${leader} leads, but has sent ${peer} no heartbeat since ${last.at} ms.${whyGivenUp(last, history)}`,
-    );
-  const isSent =
-    firstMissing > leaderLog.length ||
-    (last.prevLogIndex < firstMissing && firstMissing <= lastIndexIn(last));
-  const what = isSent ? `it never gets a yes from` : `it doesn't send entry ${firstMissing} to`;
+  if (run.nowMs - last.at >= MAX_IDLE_HEARTBEATS * heartbeatMs) failSilent(run, last);
+  const wasSentIn = (part: RaftHistory) =>
+    part
+      .all('AppendEntries', { by: leader, peer, term: last.term })
+      .some((each) => each.prevLogIndex < firstMissing && firstMissing <= lastIndexIn(each));
+  const again = wasSentIn(history) ? ' again' : '';
+  const what =
+    firstMissing > leaderLog.length || wasSentIn(news)
+      ? `it never gets a yes from`
+      : `it doesn't send entry ${firstMissing}${again} to`;
   const sentence = `${leader} leads, and its log is ${showLog(leaderLog)}. But ${what} ${peer}, whose log is ${showLog(peerLog)}.`;
   stuck(
     `${sentence} ${describeLastMessage(leader, peer, history)}`,
     run.trace,
     run.trace.at(last.index),
   );
+}
+
+/** Fails the test, because a leader has sent a follower nothing after this message. */
+function failSilent(run: RaftRun, last: RaftFact<'AppendEntries'>): never {
+  const { by, peer, at } = last;
+  const sentence = `${by} has sent its follower ${peer} no heartbeat since ${at} ms.`;
+  hangs(run, by, sentence + whyGivenUp(last, run.history));
 }

@@ -1,13 +1,6 @@
 // Rows that judge a leader by what it sends and saves, so that steps 1 and 2 get a verdict before any follower can answer.
-import { fails, isWritten, type ProcessId, unexpected } from '#harness';
-import {
-  awaitHeartbeat,
-  catchUp,
-  deliver,
-  logInMemory,
-  others,
-  requireLeader,
-} from './exchange.ts';
+import { deliverEach, fails, isWritten, type ProcessId, unexpected } from '#harness';
+import { awaitHeartbeat, catchUp, logInMemory, others, requireLeader } from './exchange.ts';
 import { expectWrites } from './expectations.ts';
 import { type RaftRun, withoutNoOps } from './state.ts';
 import { showLog } from './wording.ts';
@@ -43,7 +36,7 @@ export function expectSavedWrites(run: RaftRun, leader: ProcessId): void {
   const follower = others(run, leader)[0]!;
   if (!isSaved())
     isWritten(() => {
-      deliver(run, catchUp(run, leader, follower));
+      deliverEach(run, catchUp(run, leader, follower));
       awaitHeartbeat(run);
     });
   if (!isSaved())

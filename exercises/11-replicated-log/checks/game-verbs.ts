@@ -1,16 +1,8 @@
 // The two rows that only the game has (`npm run catch 11`). Each is one heartbeat, so that players see followers learn of
 // a commit later. A cell predicts how many entries its server has applied afterwards, or that it refuses the leader.
-import { type PlayedRow, type ProcessId, violated } from '#harness';
+import { deliverEach, type PlayedRow, type ProcessId, type Sent, violated } from '#harness';
 import { deviatesFromTables } from './deviations.ts';
-import {
-  awaitHeartbeat,
-  catchUp,
-  deliver,
-  knowsLaterTerm,
-  reached,
-  requireLeader,
-  type Sent,
-} from './exchange.ts';
+import { awaitHeartbeat, catchUp, knowsLaterTerm, reached, requireLeader } from './exchange.ts';
 import { expectLog, expectPrediction, expectWrites } from './expectations.ts';
 import { isCopyOrOvertaken, lastIndexIn, type RaftRun } from './state.ts';
 import { verb } from './verbs.ts';
@@ -22,7 +14,7 @@ const FOLLOWER_CELLS = [APPLIED, 'refuses', '{log}'];
 export const gameVerbs = [
   // A leader sends its log, and the replies arrive.
   verb('{who} sends', { cells: FOLLOWER_CELLS, own: [APPLIED] }, (run, row) => {
-    deliver(run, sendHeartbeat(run, row));
+    deliverEach(run, sendHeartbeat(run, row));
     // A leader may only commit with its next heartbeat.
     if (predictsApplied(row, row.who)) expectCell(awaitHeartbeat(run), row.who, row);
   }),

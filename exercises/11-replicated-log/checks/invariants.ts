@@ -14,6 +14,7 @@ import {
   type Log,
   noted,
   type RaftRule,
+  requestBehindRemoval,
   sharedPrefixLength,
   votersFor,
 } from './state.ts';
@@ -132,7 +133,7 @@ const commitNeedsMajority: RaftRule = (fact, history, next) => {
 const removesOnlyConflicts: RaftRule = (fact, history, next) => {
   const { logs, leads } = history.state;
   const index = firstRemoved(fact, history.state, next);
-  const request = index && history.causeOf(fact, 'got AppendEntries');
+  const request = index && requestBehindRemoval(fact, index, history, next);
   if (!request || leads[request.peer] !== request.term) return;
   if (sharedPrefixLength(logs[fact.by]!, logs[request.peer]!) < index) return;
   const what = `${fact.by} had ${showEntryAt(index, logs[fact.by])}, and removed it from its log${when(fact)}`;
@@ -185,13 +186,15 @@ const answersAreTrue: RaftRule = (reply, history, { logs, committed, applied }) 
 
 /** Invariant: when a server saves its log, it keeps each of its entries that any server has applied. */
 export const staysDone: RaftRule = (fact, history, after) => {
-  const { logs, committed, terms } = history.state;
+  const { logs, committed } = history.state;
   const index = firstRemoved(fact, history.state, after);
   if (!index || !isSameEntry(logs[fact.by]![index - 1], committed[index - 1])) return;
   // A server that hasn't heard of the committing term wasn't counted, and may still follow an older leader.
   const first = firstToApply(index, history);
   const committedIn = first ? history.stateBefore(first).terms[first.by]! : 0;
-  if (history.causeOf(fact, 'got AppendEntries') && terms[fact.by]! < committedIn) return;
+  const request = requestBehindRemoval(fact, index, history, after);
+  if (request && Math.max(request.term, history.stateBefore(request).terms[fact.by]!) < committedIn)
+    return;
   return removedApplied(fact, index, history);
 };
 

@@ -1,11 +1,14 @@
 // A follower has to cope with any right leader, not only with its own code. These subclasses of the attendee's server
 // change how it sends entries while it leads, in ways that Raft allows.
-import type { ProcessId } from '#harness';
+import { type ProcessId, times } from '#harness';
 import type { AppendEntries, Message } from '../replicated-log.ts';
 import { IndexCheckingServer } from './index-checks.ts';
 
 /** How many entries further than necessary a `ProbingLeader` goes back. */
 const EXTRA_STEPS_BACK = 2;
+
+/** After so many answers that have got a leader no further, its request is no longer rewritten. */
+const MAX_USELESS_ANSWERS = 2;
 
 /** A message with other entries. It gets a mark, so that a diagram doesn't pass it off as the attendee's. */
 function rewrite(message: AppendEntries, changes: Partial<AppendEntries>) {
@@ -36,27 +39,61 @@ export class ScriptedServer extends IndexCheckingServer {
 }
 
 /**
+ * A leader whose messages the tests rewrite. The attempt doesn't know that, so the answers may be of no use to it, as when
+ * it matches them with its requests. If it keeps sending a request although the follower has answered, that goes as it is.
+ */
+abstract class RewritingLeader extends ScriptedServer {
+  /** By follower: its last request with entries, how often that was answered, and whether its last copy was. */
+  readonly #requests = new Map<ProcessId, { name: string; answers: number; isOpen: boolean }>();
+
+  /** What is sent in place of a request. */
+  protected abstract rewritten(to: ProcessId, request: AppendEntries): readonly AppendEntries[];
+
+  override receive(message: Message, from: ProcessId): void {
+    const request = this.#requests.get(from);
+    if (request?.isOpen && message.type === 'AppendEntriesReply') {
+      request.answers++;
+      request.isOpen = false;
+    }
+    super.receive(message, from);
+  }
+
+  protected override send(to: ProcessId, message: Message): void {
+    if (message.type !== 'AppendEntries' || this.#isStalled(to, message))
+      return super.send(to, message);
+    for (const each of this.rewritten(to, message)) super.send(to, each);
+  }
+
+  #isStalled(to: ProcessId, { term, prevLogIndex, entries }: AppendEntries): boolean {
+    if (entries.length === 0) return false;
+    const name = `${term} ${prevLogIndex} ${entries.length}`;
+    const last = this.#requests.get(to);
+    const answers = last?.name === name ? last.answers : 0;
+    this.#requests.set(to, { name, answers, isOpen: true });
+    return answers >= MAX_USELESS_ANSWERS;
+  }
+}
+
+/**
  * Before it sends several entries, this leader asks whether the follower has the one before them. Then it goes back
  * further than it has to, and sends one entry at a time.
  */
-class ProbingLeader extends ScriptedServer {
+class ProbingLeader extends RewritingLeader {
   readonly #asked = new Set<string>();
 
-  protected override send(to: ProcessId, message: Message): void {
-    if (message.type !== 'AppendEntries') return super.send(to, message);
+  protected rewritten(to: ProcessId, message: AppendEntries): readonly AppendEntries[] {
     const question = `${to} ${message.term} ${message.prevLogIndex}`;
     const hasAsked = this.#asked.has(question);
     this.#asked.add(question);
     const last = message.prevLogIndex + message.entries.length;
     const isMany = message.entries.length > 1;
-    if ((isMany && !hasAsked) || last === 0)
-      return super.send(to, rewrite(message, { entries: [] }));
+    if ((isMany && !hasAsked) || last === 0) return [rewrite(message, { entries: [] })];
     const first = Math.max(0, Math.min(message.prevLogIndex, last - 1) - EXTRA_STEPS_BACK);
-    for (let prevLogIndex = first; prevLogIndex < last; prevLogIndex++) {
+    return times(last - first, (nth) => {
+      const prevLogIndex = first + nth;
       const entries = this.log.slice(prevLogIndex, prevLogIndex + 1);
-      const prevLogTerm = this.termAt(prevLogIndex);
-      super.send(to, rewrite(message, { prevLogIndex, prevLogTerm, entries }));
-    }
+      return rewrite(message, { prevLogIndex, prevLogTerm: this.termAt(prevLogIndex), entries });
+    });
   }
 }
 
@@ -71,20 +108,19 @@ class NoOpLeader extends ScriptedServer {
 }
 
 /** As a leader, it sends only one or two new entries. It repeats the one before them, in the same message or in its own. */
-class SmallBatchLeader extends ScriptedServer {
-  protected override send(to: ProcessId, message: Message): void {
-    if (message.type !== 'AppendEntries' || message.entries.length === 0)
-      return super.send(to, message);
+class SmallBatchLeader extends RewritingLeader {
+  protected rewritten(_to: ProcessId, message: AppendEntries): readonly AppendEntries[] {
+    if (message.entries.length === 0) return [message];
     // The term chooses the size of the batch, and below how the old entry is repeated. So both vary from leader to
     // leader.
     const entries = message.entries.slice(0, 1 + (message.term % 2));
     const prevLogIndex = message.prevLogIndex - 1;
     const old = this.log[prevLogIndex];
+    if (!old) return [rewrite(message, { entries })];
     const earlier = { prevLogIndex, prevLogTerm: this.termAt(prevLogIndex) };
-    if (old && message.term % 3 === 0)
-      return super.send(to, rewrite(message, { ...earlier, entries: [old, ...entries] }));
-    if (old) super.send(to, rewrite(message, { ...earlier, entries: [old] }));
-    super.send(to, rewrite(message, { entries }));
+    if (message.term % 3 === 0)
+      return [rewrite(message, { ...earlier, entries: [old, ...entries] })];
+    return [rewrite(message, { ...earlier, entries: [old] }), rewrite(message, { entries })];
   }
 }
 

@@ -14,10 +14,19 @@ import {
   isSameEntry,
   lastIndexIn,
   type RaftFact,
+  type RaftHistory,
   type RaftRule,
   resigns,
+  type State,
 } from './state.ts';
 import { showContents, showEntryAt, showLog, showRequest } from './wording.ts';
+
+/** Whether a server had the entry that a request names when that arrived, and hasn't saved another one there since. */
+function fitsItsLog(request: RaftFact<'got AppendEntries'>, history: RaftHistory): boolean {
+  const { by, prevLogIndex, prevLogTerm } = request;
+  const hasIt = ({ logs }: State) => logs[by]![prevLogIndex - 1]?.term === prevLogTerm;
+  return prevLogIndex === 0 || (hasIt(history.stateBefore(request)) && hasIt(history.state));
+}
 
 // ── Rules: what a server must not do ─────────────────────────────────────────────────────────────
 
@@ -56,16 +65,15 @@ const refusesOldTerms: RaftRule = (fact, history, next) => {
   return [`${what}. That's from term ${request.term}, and ${fact.by} is in term ${term}.`];
 };
 
-/** A follower confirms all of a current request whose previous entry it has. */
+/** A follower says yes to a current request whose previous entry it has, and confirms at least one of its entries. */
 const confirmsWhatFits: RaftRule = (reply, history) => {
   if (reply.type !== 'AppendEntriesReply') return;
   const { by, term, success, matchIndex } = reply;
   const request = history.causeOf(reply, 'got AppendEntries');
-  if (request?.term !== term || (success && matchIndex >= lastIndexIn(request))) return;
+  if (request?.term !== term) return;
+  if (success && matchIndex >= Math.min(request.prevLogIndex + 1, lastIndexIn(request))) return;
+  if (!fitsItsLog(request, history) || isCopyOrOvertaken(request, history)) return;
   const log = history.stateBefore(request).logs[by]!;
-  const { prevLogIndex, prevLogTerm } = request;
-  const fits = prevLogIndex === 0 || log[prevLogIndex - 1]?.term === prevLogTerm;
-  if (!fits || isCopyOrOvertaken(request, history)) return;
   return [
     success
       ? `${by} only confirmed up to entry ${matchIndex}, although ${showRequest(request)} goes up to entry ${lastIndexIn(request)}.`
@@ -138,24 +146,28 @@ const namesTheLeader: RaftRule = (reply, history, { terms, leads }) => {
 
 // ── Obligations: what a server owes ──────────────────────────────────────────────────────────────
 
-/** A server replies to each AppendEntries that isn't from an earlier term. */
+/** A server replies to each AppendEntries that isn't from an earlier term. Once it has said no, it needn't say so again. */
 const answersItsLeader: RaftRule = (request, history, { maxTerms }) => {
   if (request.type !== 'got AppendEntries' || request.term < maxTerms[request.by]!) return;
   const { by, peer } = request;
   if (history.since(request).last('AppendEntriesReply', { by, peer })) return;
   if (isCopyOrOvertaken(request, history)) return;
+  const last = history.last('AppendEntriesReply', { by, peer, term: request.term });
+  if (last?.success === false && !fitsItsLog(request, history)) return;
   return [`${by} didn't answer ${showRequest(request)}, although ${peer} leads its term.`];
 };
 
-/** A follower that says yes applies what the request covers and calls committed. */
+/** A follower that says yes applies what it confirms of the request, as far as that's called committed. */
 const followerApplies: RaftRule = (reply, history, { logs, applied }) => {
   if (reply.type !== 'AppendEntriesReply' || !reply.success) return;
   const { by, peer } = reply;
   const request = history.causeOf(reply, 'got AppendEntries');
-  if (!request || applied[by]! >= Math.min(request.leaderCommit, lastIndexIn(request))) return;
+  if (!request) return;
+  const confirmed = Math.min(reply.matchIndex, lastIndexIn(request));
+  if (applied[by]! >= Math.min(request.leaderCommit, confirmed)) return;
   if (isCopyOrOvertaken(request, history)) return;
   const what = `${by} didn't apply ${showEntryAt(applied[by]! + 1, logs[by])}`;
-  const match = `their logs are the same up to entry ${lastIndexIn(request)}`;
+  const match = `their logs are the same up to entry ${confirmed}`;
   return [`${what}, although ${peer} said that it's committed, and ${match}.`];
 };
 
@@ -190,7 +202,8 @@ const redirectsClients: RaftRule = (write, history) => {
   return [`${by} doesn't lead, but it didn't answer ${peer}'s write with 'not leader'.`];
 };
 
-// The rules and obligations of each stage of the test file. A new one usually goes into `all`.
+// The rules and obligations of each stage of the test file. A rule that the others don't build on, such as
+// `countsOnlyOwnTerm`, is only in the stage of the guarantee that states it, so that breaking it costs no other points.
 export const ofLogs = {
   rules: [
     onlyLeadersSendEntries,
@@ -207,7 +220,8 @@ export const ofCommits = {
   obligations: [...ofLogs.obligations, followerApplies, leaderCommits],
 };
 export const ofOldTerms = { ...ofCommits, rules: [...ofCommits.rules, countsOnlyOwnTerm] };
-export const all = {
-  rules: [...ofOldTerms.rules, namesTheLeader],
-  obligations: [...ofOldTerms.obligations, redirectsClients],
+export const ofClients = {
+  rules: [...ofCommits.rules, namesTheLeader],
+  obligations: [...ofCommits.obligations, redirectsClients],
 };
+export const all = { ...ofClients, rules: [...ofOldTerms.rules, namesTheLeader] };

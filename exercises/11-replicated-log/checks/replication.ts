@@ -1,16 +1,23 @@
 // What `s1 replicates until …` does: a leader sends its log with each heartbeat, until a goal is reached. Right
 // leaders differ in how many heartbeats they need, so the test only fails if the goal is still missed after many.
-import { breaksRule, declareRules, impossible, list, type PlayedRow, stuck } from '#harness';
+import {
+  breaksRule,
+  declareRules,
+  deliverEach,
+  impossible,
+  list,
+  type PlayedRow,
+  type Sent,
+  stuck,
+} from '#harness';
 import { patienceMs } from '../replicated-log.ts';
 import {
   awaitHeartbeat,
   catchUp,
-  deliver,
   knowsLaterTerm,
   MAX_IDLE_HEARTBEATS,
   reached,
   requireLeader,
-  type Sent,
 } from './exchange.ts';
 import { expectLog, expectWrites, writesInTerm } from './expectations.ts';
 import {
@@ -65,7 +72,7 @@ export function sendLog(run: RaftRun, row: PlayedRow): Sent {
 /** A leader and its followers talk while there's a complaint. Returns the one that's left in the end. */
 function replicateWhile(run: RaftRun, row: PlayedRow, complaint: typeof unapplied): Complaint {
   for (let beats = 0; beats < MAX_IDLE_HEARTBEATS; beats++) {
-    deliver(run, sendLog(beats === 0 ? run : awaitHeartbeat(run), row));
+    deliverEach(run, sendLog(beats === 0 ? run : awaitHeartbeat(run), row));
     requireLeader(run, row.who);
     const ahead = reached(row).find((id) => knowsLaterTerm(run, id, row.who));
     if (ahead) impossible(`${ahead} is in a later term than ${row.who}`);
@@ -82,7 +89,7 @@ const withEvents = ({ trace }: RaftRun, [sentence, ...facts]: NonNullable<Compla
 type Complaint = readonly [string, ...(RaftFact | undefined)[]] | undefined;
 
 /** Complains if the leader's last message to one of the row's followers had entries. */
-function stillSent({ history }: RaftRun, row: PlayedRow): Complaint {
+export function stillSent({ history }: RaftRun, row: PlayedRow): Complaint {
   const last = reached(row).map((peer) => history.last('AppendEntries', { by: row.who, peer }));
   const request = last.find((each) => each?.entries.length);
   if (!request) return;

@@ -49,6 +49,7 @@ function movesFor(draw: Draw, ids: readonly string[], commands: readonly string[
     ],
     'a heartbeat is due': () => [row(`wait ${heartbeatMs} ms`)],
     'a leader comes to rest': () => [row(`${leader()} replicates until idle`, mostServers())],
+    'a leader reaches most followers': () => [row(`${leader()} replicates`, mostServers())],
     'old messages arrive': () =>
       times(3, () => anyRow.oldMessage(draw, draw.pick([anyServer(), anyServer(), 'leader']))),
     'a server repeats everything': () => [repeat(draw.pick([anyServer(), leader()]))],
@@ -103,7 +104,15 @@ export const movesWith = (...also: Mix[]): Move[] => [
 
 /** A generator of schedules: any style of leader, any logs, an election, and then `length` moves. */
 export function anyRows(length: number, ...also: Mix[]) {
-  const names: Move[] = [...movesWith(...also), 'a leader comes to rest'];
+  return rowsWith(length, [...movesWith(...also), 'a leader reaches most followers']);
+}
+
+/** Like `anyRows`, for the guarantee that a leader stops sending what its followers have confirmed. */
+export function anyRowsWithRests(length: number) {
+  return rowsWith(length, [...movesWith(), 'a leader comes to rest']);
+}
+
+function rowsWith(length: number, names: readonly Move[]) {
   return (draw: Draw, size: number): AnyRow[] => {
     const ids = servers.slice(0, size);
     const moves = movesFor(draw, ids, draw.pick(COMMANDS));

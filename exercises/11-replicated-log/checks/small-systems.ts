@@ -1,6 +1,7 @@
 // Model checking: every order of events, in three Raft clusters that are small enough for that. A log like `1a 2b` has
 // the command a from term 1, and b from term 2.
 import { covered, type Exploration, numbered, StubPeer } from '#harness';
+import { withShortTimersAtOnce } from '../../shared/election/short-timers.ts';
 import { RaftServer } from '../replicated-log.ts';
 import { FIRST_TERM, logsOf, requireAllSteps, serversWith } from './cluster.ts';
 import { initial, type RaftProtocol } from './state.ts';
@@ -37,7 +38,7 @@ function threeServers(
     return { ...state, terms: state.leads, maxTerms: before.maxTerms };
   };
   return {
-    processes: serversWith(logs, Server),
+    processes: serversWith(logs, withShortTimersAtOnce(Server)),
     clients: { alice: StubPeer },
     ...budgets,
     // The search stops after `firstStates` states, but not before it has tried all runs of `deepEnough` steps.

@@ -60,10 +60,9 @@ export function next(state: State, fact: RaftFact): State {
       return afterSaving(state, by, logs[by], torn[by] + fact.text);
     case 'write': {
       if (fact.key === 'log') return afterSaving(state, by, [], String(fact.value));
-      // Only the term that a server begins with is taken from its disk. Later ones follow from its timeouts and messages.
-      const first = maxTerms[by] === 0 ? writtenTerm(fact) : undefined;
-      if (first === undefined) return state;
-      return { ...state, maxTerms: updated(maxTerms, by, first) };
+      // Most terms follow from timeouts and messages. The disk shows the first one, and one that a leader steps down into.
+      const term = writtenTerm(fact) ?? 0;
+      return term > maxTerms[by]! ? { ...state, maxTerms: updated(maxTerms, by, term) } : state;
     }
     // A crash has taken unflushed data. `left` is what the disk still has.
     case 'forgot': {
@@ -161,6 +160,27 @@ export function firstRemoved({ type, by }: RaftFact, before: State, after: State
   if (type !== 'write' || after.logs === before.logs) return 0;
   const kept = sharedPrefixLength(before.logs[by]!, after.logs[by]!);
   return kept < before.logs[by]!.length ? kept + 1 : 0;
+}
+
+/**
+ * The request for which a server removes the entry at `index` from its disk. That's usually the one that it's handling. But a
+ * server that saves a moment later may by then have got others, so it's the first unanswered one with the new entry.
+ */
+export function requestBehindRemoval(
+  write: RaftFact,
+  index: number,
+  history: RaftHistory,
+  after: State,
+) {
+  const { by } = write;
+  const newEntry = after.logs[by]![index - 1];
+  const unanswered = history.sinceCrashOf(by).since(history.last('AppendEntriesReply', { by }));
+  const bringsIt = ({ entries, prevLogIndex }: Omit<AppendEntries, 'type'>) =>
+    newEntry && isSameEntry(entries[index - 1 - prevLogIndex], newEntry);
+  return (
+    unanswered.all('got AppendEntries', { by }).find(bringsIt) ??
+    history.causeOf(write, 'got AppendEntries')
+  );
 }
 
 /** The note of the server that applied an entry first. The model checker keeps none. */

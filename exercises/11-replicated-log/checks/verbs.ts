@@ -1,16 +1,23 @@
 // What the rows of a Raft schedule mean, whether they're drawn or generated. A row's messages only reach the servers that
 // have a cell in it. A cell like `1a 4x` is the log that its server must have afterwards.
-import { ANY, impossible, type PlayedRow, type ProcessId, says, verbsFor } from '#harness';
+import {
+  ANY,
+  deliverEach,
+  impossible,
+  type PlayedRow,
+  type ProcessId,
+  says,
+  type Sent,
+  verbsFor,
+} from '#harness';
 import {
   awaitHeartbeat,
   campaign,
-  deliver,
   deliverNewest,
   logInMemory,
   others,
   reached,
   requireLeader,
-  type Sent,
 } from './exchange.ts';
 import {
   commandOf,
@@ -21,7 +28,7 @@ import {
 } from './expectations.ts';
 import { expectHeartbeats, expectSavedWrites } from './first-steps.ts';
 import { LEADER_STYLES, type ScriptedServer } from './leader-styles.ts';
-import { REPLICATE_UNTIL, sendLog } from './replication.ts';
+import { REPLICATE_UNTIL, sendLog, stillSent } from './replication.ts';
 import { canWin, isMajority, type RaftRun, votersFor } from './state.ts';
 import { showLog } from './wording.ts';
 
@@ -70,7 +77,7 @@ export const verbs = [
 
   // `its log` takes as many round trips as a follower needs. With `no ack`, the last reply doesn't arrive.
   verb('{who} sends {amount:one message|its log}[, {noAck}]', LOGS, (run, row) => {
-    const acknowledge = (replies: Sent) => deliver(run, row.noAck ? [] : replies);
+    const acknowledge = (replies: Sent) => deliverEach(run, row.noAck ? [] : replies);
     if (row.amount === 'its log') return acknowledge(sendLog(run, row));
     for (const id of reached(row)) {
       acknowledge(deliverNewest(run, row.who, id));
@@ -83,9 +90,12 @@ export const verbs = [
   verb('{who} replicates[ until {goal:announced|applied|answered|idle}]', LOGS, (run, row) => {
     if (row.goal) return REPLICATE_UNTIL[row.goal](run, row);
     for (const cell of row.answers)
-      deliver(run, sendLog(run, { ...row, answers: new Map([cell]) }));
-    for (let beats = 0; beats < 2; beats++) deliver(run, sendLog(awaitHeartbeat(run), row));
+      deliverEach(run, sendLog(run, { ...row, answers: new Map([cell]) }));
+    for (let beats = 0; beats < 2; beats++) deliverEach(run, sendLog(awaitHeartbeat(run), row));
   }),
+
+  // For a table about what makes an idle leader send entries again. If it never rests, `until idle` says so elsewhere.
+  verb('{who} is idle', { cells: [ANY] }, (run, row) => !stillSent(run, row)),
 
   // A leader sends only this entry, whatever its followers lack. The cells have their replies.
   verb('{who} offers entry {index:number}', { cells: ['yes', 'no'] }, (run, row) =>
@@ -119,7 +129,7 @@ export const verbs = [
       for (const command of commands.split(' and ')) {
         const id = (run.history.last('Write', { by: client })?.id ?? -1) + 1;
         says(run, client, who, { type: 'Write', id, command: commandOf(run, command) });
-        deliver(run, run.newest(client, who));
+        deliverEach(run, run.newest(client, who));
       }
       const refusal = news.last('WriteReply', { outcome: 'not leader' });
       if (refusal)
@@ -132,7 +142,7 @@ export const verbs = [
   // A client's last write reaches the same server again. `2 back` is the write before that.
   verb('{who} retries[ {nth:number} back]', (run, { who, nth = 1 }) => {
     const write = run.history.all('Write', { by: who }).at(-nth);
-    deliver(run, [write ?? impossible(`${who} has sent no such write`)]);
+    deliverEach(run, [write ?? impossible(`${who} has sent no such write`)]);
   }),
 
   // The reply to a client's last write.
@@ -178,7 +188,7 @@ function elect(
   term ??= 1 + Math.max(...Object.values(state.maxTerms));
   for (let left = term - state.maxTerms[who]!; left > 0; left--) campaign(run, who);
   const votes = asked.flatMap((id) => deliverNewest(run, who, id));
-  for (const vote of votes) if (!run.history.state.leads[who]) deliver(run, [vote]);
+  for (const vote of votes) if (!run.history.state.leads[who]) deliverEach(run, [vote]);
   requireLeader(run, who);
 }
 
@@ -221,7 +231,7 @@ function repeatMessages(run: RaftRun, row: PlayedRow, which?: 'first' | 'last'):
     const one = sent.at(which === 'first' ? -1 : 0);
     if (!one) impossible(`${by} has neither sent entries to ${peer}, nor answered some`);
     const { logs } = run.history.state;
-    deliver(run, which ? [one] : sent.slice(0, MAX_COPIES));
+    deliverEach(run, which ? [one] : sent.slice(0, MAX_COPIES));
     if (run.history.state.logs !== logs) expectLog(run, peer, row);
   }
 }

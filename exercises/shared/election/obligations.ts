@@ -13,3 +13,26 @@ export const ELECTION_OBLIGATIONS = [
 ] as const;
 
 export type ElectionObligation = (typeof ELECTION_OBLIGATIONS)[number];
+
+/**
+ * Parts of those obligations that an election also works without, each with the obligation that it belongs to. A guarantee
+ * can waive the ones that it doesn't state.
+ */
+export const LESSON_RULES = {
+  /** A server joins each higher term that it hears of, even while it has a leader. */
+  joining: 'terms',
+  /** A voter repeats its yes if the same candidate asks again. */
+  repeating: 'granting',
+  /** A candidate counts a yes even after a no from the same voter. */
+  counting: 'leading',
+  /** A winner sends its first heartbeats at once. */
+  announcing: 'leading',
+  /** With stickiness, a server gives up on a silent leader after the shortest election timeout, and not only after the longest. */
+  expiring: 'granting',
+  /** Each wait for a leader is random, and within the lesson's range. */
+  randomizing: 'patience',
+} as const satisfies Record<string, ElectionObligation>;
+
+export type LessonRule = keyof typeof LESSON_RULES;
+
+export const isLessonRule = (name: string): name is LessonRule => Object.hasOwn(LESSON_RULES, name);

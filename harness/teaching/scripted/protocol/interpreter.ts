@@ -63,7 +63,7 @@ export class Interpreter<M extends Typed, S, C> {
     const parsed = this.parseDrawn(run, deed);
     try {
       // What a row sets off is judged in the next one, which is where a table draws it.
-      run.settle();
+      run.settle().beginRow();
       const isOn = goesOn(parsed, parsed.play(run, this.#rowFor(run, parsed, answers)));
       if (usage) declareDrawnRow(usage, parsed.verb, deed, isOn);
       return isOn;
@@ -91,7 +91,7 @@ export class Interpreter<M extends Typed, S, C> {
     let isPlayed = this.absentFrom(run, parsed, text) === undefined;
     if (isPlayed) {
       try {
-        goesOn(parsed, parsed.play(run.settle(), this.#rowFor(run, parsed, answers)));
+        goesOn(parsed, parsed.play(run.settle().beginRow(), this.#rowFor(run, parsed, answers)));
       } catch (error) {
         const isStuck = error instanceof Broken && error.stuck;
         if (!(error instanceof Impossible || (isStuck && skipsStuck))) throw error;

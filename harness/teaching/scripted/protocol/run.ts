@@ -59,8 +59,10 @@ export class Run<M extends Typed, S = unknown, C = unknown> extends Simulation {
    * The scripted timers that are due but haven't been allowed to run out: their processes, by the entry that set them.
    */
   readonly #overdue = new Map<number, ProcessId>();
-  /** By link: the last message that `newest` has returned. */
+  /** By link: the last message that `newest` or `waiting` has returned. */
   readonly #taken = new Map<number, number>();
+  /** The entry of the trace at which the current row has begun. */
+  #rowStart = 0;
   /** The processes whose scripted timers may run out at the moment. */
   #awake: readonly ProcessId[] = [];
   /** The number of trace entries that have been judged. */
@@ -109,14 +111,33 @@ export class Run<M extends Typed, S = unknown, C = unknown> extends Simulation {
     return news;
   }
 
+  /** For the interpreter: the next row begins here. */
+  beginRow(): this {
+    this.#rowStart = this.trace.length;
+    return this;
+  }
+
   /** The messages that are still held from the last step in which `from` sent to `to`. Each is only returned once. */
   newest(from: ProcessId, to: ProcessId): Pick<Stamp, 'index'>[] {
+    return this.#take(from, to, Infinity);
+  }
+
+  /**
+   * The messages that have to arrive if this row lets `from` reach `to`: all that it has sent during the row, and else the
+   * `newest`. Only what earlier rows have withheld gets lost. Each message is only returned once.
+   */
+  waiting(from: ProcessId, to: ProcessId): Pick<Stamp, 'index'>[] {
+    return this.#take(from, to, this.#rowStart);
+  }
+
+  /** A link's held messages that haven't been returned yet: those of the last step, and all from the entry `since` on. */
+  #take(from: ProcessId, to: ProcessId, since: number): Pick<Stamp, 'index'>[] {
     const link = this.network.link(this.machine(from).index, this.machine(to).index);
     const taken = this.#taken.get(link) ?? -1;
     const held = this.network.heldOn(link).filter((index) => index > taken);
     const sent = held.map((index) => this.trace.at(index));
     this.#taken.set(link, held.at(-1) ?? taken);
-    return sent.filter(({ cause }) => cause === sent.at(-1)?.cause);
+    return sent.filter(({ cause, index }) => index >= since || cause === sent.at(-1)?.cause);
   }
 
   override fire(id: ProcessId, timer: string): this {
