@@ -66,11 +66,18 @@ export const tour: Tour<RaftServer, Message> = {
       `${first.from} has heard of no leader in time. So it starts term ${first.message.term} as a candidate, and asks for votes.`,
     );
 
-    const [voter, rival] = servers.filter((id) => id !== first.from) as [string, string];
-    world.runFor(5).fire(rival, 'election');
+    // If timeouts come in whole ticks, a second server may have timed out at the same moment.
+    const hasTimedOut = (id: string) =>
+      world.trace.all('timeout').some(({ process }) => process === id);
+    world.runFor(5);
+    const [voter, rival] = servers
+      .filter((id) => id !== first.from)
+      .toSorted((a, b) => Number(hasTimedOut(a)) - Number(hasTimedOut(b))) as [string, string];
+    const isTie = hasTimedOut(rival);
+    if (!isTie) world.fire(rival, 'election');
     const granted = vote();
     check(`${voter} to vote for ${first.from}, which asked first`, granted.to === first.from);
-    world.runFor(0);
+    if (!isTie) world.runFor(0);
     scene(
       'calm',
       `A rival, ${rival}, campaigns in the same term. But the request of ${granted.to} reaches ${voter} first, and gets its vote.`,

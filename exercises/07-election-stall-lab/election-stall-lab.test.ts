@@ -55,7 +55,7 @@ export const drawing = (text: string) => game.drawing(text);
 
 example(
   'leader-alive',
-  'A server that leads, or has heard its leader within the shortest timeout, ignores requests for votes.',
+  'A server ignores requests for votes exactly while it leads, or has heard its leader within the shortest timeout.',
   { points: 10 },
   withStickiness.schedule(`
                               s1         s2         s3
@@ -127,7 +127,7 @@ example(
     140 ms later
     s2 asks about 5           no                    no           s1 has heard the leader, and s3 leads
     s3 leads 4                follows    ·                       and goes on leading
-    160 ms later
+    310 ms later
     s2 asks about 5           yes                   no
     s3 asks for votes in 7    yes        ·
     s2 asks about 5           is in 7               ·            s2 has to learn that
@@ -149,11 +149,11 @@ example(
   withPreVote.schedule(`
                               s1         s2         s3         s4
     s3 leads 4                follows    ·                     ·
-    200 ms later
+    310 ms later
     s1 asks about 5                      yes        no         ·
     s1 doesn't run                                                          2 of 4 isn't a majority
     s3 leads 4                follows    ·                     ·            the leader is back
-    200 ms later
+    310 ms later
     s1 asks about 5                      ·          ·          yes
     s1 doesn't run                                                          2 of 4 have said yes since then
     s1 asks about 5                      yes        ·          yes
@@ -176,7 +176,7 @@ example(
 
 example(
   'check-quorum',
-  'A useless leader is gone within 600 ms, and a usable one goes on leading.',
+  'A useless leader steps down within 600 ms and keeps its term, and a usable one goes on leading.',
   { points: 20 },
   withCheckQuorum.schedule(`
                               s1         s2         s3         s4

@@ -28,6 +28,32 @@ export const checksItsQuorum = [
   ],
 ] as const;
 
+/** A known mistake begins with these edits, too. No message leaves before the disk has flushed, which takes 3 ms. */
+export const holdsMessagesBack = [
+  ['    this.disk.flush();\n  }\n\n  /** TODO 3', '  }\n\n  /** TODO 3'],
+  [
+    '  /** Called when a timer runs out. */',
+    `  outbox: (readonly [ProcessId, Message])[] = [];
+
+  post(to: ProcessId, message: Message): void {
+    if (this.outbox.push([to, message]) === 1) this.setTimer('ready', 3);
+  }
+`,
+  ],
+  [
+    "      case 'election':",
+    `      case 'ready':
+        this.disk.flush();
+        for (const [to, message] of this.outbox.splice(0)) this.send(to, message);
+        return;
+      case 'election':`,
+  ],
+  ['this.send(peer, {\n', 'this.post(peer, {\n'],
+  ["this.send(from, { type: 'RequestVoteReply'", "this.post(from, { type: 'RequestVoteReply'"],
+  ["this.send(peer, { type: 'AppendEntries'", "this.post(peer, { type: 'AppendEntries'"],
+  ["this.send(from, { type: 'AppendEntriesReply'", "this.post(from, { type: 'AppendEntriesReply'"],
+] as const;
+
 /** The edits that give the term and the vote a key each, and save them with these writes. */
 export function withTwoKeys(...writes: readonly string[]) {
   return [
@@ -201,6 +227,64 @@ export default alsoRight(
     'may win the same term with each further vote': [
       "if (this.state !== 'candidate' || term !== this.currentTerm || !voteGranted) return;",
       'if (this.votedFor !== this.id || term !== this.currentTerm || !voteGranted) return;',
+    ],
+  },
+  {
+    // logcabin/logcabin, Server/RaftConsensus.cc.
+    'steps down into the next term if it hears from no majority, as LogCabin does': [
+      ...checksItsQuorum,
+      [
+        "this.state = 'follower';\n        return this.resetElectionTimer();",
+        'return this.seeTerm(this.currentTerm + 1);',
+      ],
+    ],
+  },
+  {
+    // etcd-io/raft, raft.go.
+    'holds its messages back until its disk has flushed, as etcd does': holdsMessagesBack,
+  },
+  {
+    // etcd-io/raft, raft.go.
+    'waits for whole ticks': [
+      'Math.round(min + (max - min) * this.random())',
+      'min + 15 * Math.floor(((max - min) / 15) * this.random())',
+    ],
+    'ignores old requests, and gives up a campaign that it has lost, as etcd does': [
+      [
+        '  /** The term of my last log entry,',
+        '  noes = new Set<ProcessId>();\n\n  /** The term of my last log entry,',
+      ],
+      ['this.currentTerm += 1;', 'this.currentTerm += 1;\n    this.noes.clear();'],
+      [
+        '        return this.handleRequestVote(message, from);',
+        '        if (message.term < this.currentTerm) return;\n        return this.handleRequestVote(message, from);',
+      ],
+      [
+        '        return this.handleRequestVoteReply(message, from);',
+        `        if (!message.voteGranted && message.term === this.currentTerm) this.noes.add(from);
+        if (this.state === 'candidate' && 2 * this.noes.size >= this.everyone.length) {
+          this.state = 'follower';
+          this.resetElectionTimer();
+        }
+        return this.handleRequestVoteReply(message, from);`,
+      ],
+    ],
+  },
+  {
+    // etcd-io/raft, raft.go. This makes it harmless to clear the vote for a leader, as long as that isn't saved.
+    'gives no vote in a term whose leader it has heard': [
+      [
+        '  /** The index of my last log entry.',
+        '  ledTerm = -1;\n\n  /** The index of my last log entry.',
+      ],
+      [
+        "    this.send(from, { type: 'AppendEntriesReply'",
+        "    this.ledTerm = Math.max(this.ledTerm, term);\n    this.send(from, { type: 'AppendEntriesReply'",
+      ],
+      [
+        '    if (voteGranted) {',
+        '    if (this.votedFor === null && this.ledTerm === this.currentTerm) return;\n    if (voteGranted) {',
+      ],
     ],
   },
 );

@@ -387,4 +387,11 @@ export default mistakes({
     lesson:
       'A leader needs a majority, not every vote. A server whose candidate lost has a leader, too.',
   },
+  'stays loyal to a silent leader for the longest timeout': {
+    edit: ['< this.settings.electionTimeoutMs.min', '< this.settings.electionTimeoutMs.max'],
+    breaks: 'leader-alive',
+    breaksNoOther: true,
+    isUnsafe: false,
+    lesson: 'The first follower that notices a crash is turned away, so each election starts late.',
+  },
 });

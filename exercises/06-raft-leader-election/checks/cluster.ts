@@ -7,6 +7,7 @@ import {
   ELECTION_SAFETY,
   ElectionMonitor,
 } from '../../shared/election/monitor.ts';
+import { LESSON_RULES } from '../../shared/election/obligations.ts';
 import { electionTimeoutMs, type Message, RaftServer } from '../raft-leader-election.ts';
 import type { State } from './state.ts';
 
@@ -19,7 +20,10 @@ export const messages: readonly Message[] = [
 ];
 
 // The names that the monitor reports.
-declareRules({ invariants: ELECTION_SAFETY, rules: ELECTION_OBLIGATIONS });
+declareRules({
+  invariants: ELECTION_SAFETY,
+  rules: [...ELECTION_OBLIGATIONS, ...Object.keys(LESSON_RULES)],
+});
 
 /** The attempt and its monitor, for the checks in exercises/shared/election/. */
 export const attempt: Election = {

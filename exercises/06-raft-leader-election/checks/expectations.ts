@@ -5,7 +5,7 @@ import { grantsVote } from '../../shared/election/protocol.ts';
 import { deliverLatest, hasTouchedElectionTimer, monitorOf } from '../../shared/election/tables.ts';
 import { LATENCY_MS, type RaftRun } from './cluster.ts';
 
-/** Whether a server started a new term when it restarted. That's allowed, but a table's terms no longer fit then. */
+/** Whether a server started a new term when it restarted or stepped down. That's allowed, but a table's terms no longer fit then. */
 export function hasSkippedATerm(run: RaftRun): boolean {
   return run.ids.some((id) => monitorOf(run, id).hasSkippedATerm);
 }
@@ -24,10 +24,13 @@ export function expectVote(
   cell: string,
 ): void {
   const why = whyNoVote(run, voter, candidate, term);
+  const monitor = monitorOf(run, voter);
+  const isRepeat = monitor.votes.get(term)?.whom === candidate;
   const message = deliverLatest(run, candidate, voter, { type: 'RequestVote', term }) ?? {};
   run.runFor(LATENCY_MS).settle();
   const isYes = grantsVote({ message });
   if (cell === ANY || isYes === (cell === 'yes')) return;
+  if (!isYes && isRepeat && !monitor.judges('repeating')) return;
   const vote = `for ${candidate} in term ${term}`;
   failRow(run, voter, `${voter} ${isYes ? `voted ${vote}` : `didn't vote ${vote}: ${why}`}.`);
 }

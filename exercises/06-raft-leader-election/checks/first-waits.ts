@@ -9,9 +9,9 @@ const CLUSTERS = 20;
 /** The shortest and the longest wait have to come this close to the ends of the lesson's range. */
 const MARGIN_MS = 50;
 
-/** Starts clusters with different seeds. Their waits have to stay in the lesson's range, and come close to both its ends. */
-export function checkFirstWaits(): void {
-  const waits = Array.from({ length: CLUSTERS }, (_, seed) => {
+/** The first wait of each server, in clusters with different seeds. */
+function firstWaits(): readonly number[] {
+  return Array.from({ length: CLUSTERS }, (_, seed) => {
     const world = electionWorld(attempt, ELECTION_CLUSTERS.three, { seed }).boot();
     const timers = world.trace.all('timer-set').filter(isElectionTimer);
     return world.ids.map(
@@ -20,9 +20,20 @@ export function checkFirstWaits(): void {
         fails(world, id, `${id} didn't start its timer 'election' when it started.`),
     );
   }).flat();
-  const { min, max } = electionTimeoutMs;
+}
+
+const { min, max } = electionTimeoutMs;
+
+/** Whether the first waits stay in the lesson's range, and come close to both its ends. */
+export function areFirstWaitsRight(waits = firstWaits()): boolean {
   const [least, most] = [Math.min(...waits), Math.max(...waits)];
-  if (least >= min && least < min + MARGIN_MS && most <= max && most > max - MARGIN_MS) return;
+  return least >= min && least < min + MARGIN_MS && most <= max && most > max - MARGIN_MS;
+}
+
+export function checkFirstWaits(): void {
+  const waits = firstWaits();
+  if (areFirstWaitsRight(waits)) return;
+  const [least, most] = [Math.min(...waits), Math.max(...waits)];
   const [from, to] = [Math.round(least), Math.round(most)];
   const range = from === to ? `${to} ms` : `${from} to ${to} ms`;
   const should = `Each wait should be random, from the whole range of ${min} to ${max} ms.`;

@@ -13,13 +13,7 @@ import type { ServerAction } from '../../shared/election/actions.ts';
 import { heartbeatIn, messageTermIn, voteIn, winIn } from '../../shared/election/facts.ts';
 import { isLogBehind } from '../../shared/election/protocol.ts';
 import { reportedAs } from '../../shared/reported-as.ts';
-import {
-  highestHeardKey,
-  highestSentKey,
-  logKey,
-  type RaftRule,
-  sentBeforeCrashKey,
-} from './state.ts';
+import { highestSentKey, logKey, type RaftRule, sentBeforeCrashKey } from './state.ts';
 
 /** Election Safety: only a term's leader sends heartbeats. A majority voted for it, and there's no second one. */
 export const electionSafety = reportedAs<RaftRule>(
@@ -39,7 +33,7 @@ export const electionSafety = reportedAs<RaftRule>(
   },
 );
 
-/** A server never sends a lower term than it has sent before, or than it has heard of since its last crash. */
+/** A server never sends a lower term than it has sent before. */
 export const termsOnlyGrow = reportedAs<RaftRule>('terms', (fact, { state }) => {
   const message = messageTermIn(fact);
   // A server `says` the messages that it sends, and `hears` those that it receives.
@@ -52,16 +46,9 @@ export const termsOnlyGrow = reportedAs<RaftRule>('terms', (fact, { state }) => 
     const why = `although it had been in term ${before.term}`;
     return [`${by} went back: it started term ${term}, ${why}.`, before];
   }
-  const known = [state[highestSentKey(by)], state[highestHeardKey(by)]].find(
-    (each) => each && each.term > term,
-  );
-  if (known === undefined) return undefined;
-  const higher = `a message of term ${known.term}`;
-  if (known.does === 'hears') {
-    const why = `it received ${higher}, and still sent one of term ${term}`;
-    return [`${by} didn't join the higher term ${known.term}: ${why}.`, known];
-  }
-  const why = `It had already sent ${higher}, and terms only grow.`;
+  const known = state[highestSentKey(by)];
+  if (known === undefined || known.term <= term) return undefined;
+  const why = `It had already sent a message of term ${known.term}, and terms only grow.`;
   return [`${by} went back to term ${term}. ${why}`, known];
 });
 

@@ -12,9 +12,11 @@ import {
 import type { ElectionObligation } from '../../shared/election/monitor.ts';
 import type { ElectionCluster } from '../../shared/election/protocol.ts';
 import { attempt } from './cluster.ts';
+import { areFirstWaitsRight } from './first-waits.ts';
 import { electionSafety } from './invariants.ts';
+import { attemptJudgedBy } from './lesson-rules.ts';
 import { raft } from './protocol.ts';
-import { runOf } from './runs.ts';
+import { runJudgedBy, runOf } from './runs.ts';
 import type { RaftRule } from './state.ts';
 import { anyMoves } from './walks.ts';
 
@@ -47,8 +49,10 @@ export function inAnyRun(cluster: ElectionCluster, invariant: RaftRule, ...moreR
 /** The property that each server keeps these rules of its monitor, under any faults and moves. */
 export function atEachServer(cluster: ElectionCluster, ...rules: Rules) {
   const obligations = obligationsOf(rules);
-  const run = runOf(cluster, ...obligations);
-  return property({ generate, run, invariant: refereed(attempt, ...obligations) });
+  // If even the first waits are wrong, the guarantee `election-timer` says so.
+  const election = attemptJudgedBy({ randomizing: areFirstWaitsRight });
+  const run = runJudgedBy(election, cluster, obligations);
+  return property({ generate, run, invariant: refereed(election, ...obligations) });
 }
 
 /** After any faults, the network is calm. Then one server has to win, and no other may campaign. */

@@ -28,3 +28,20 @@ export const followsLeader = { name: 'following' };
 
 /** A server only starts a new wait for a reason that the lesson gives. See timer-rules.ts. */
 export const patience = { name: 'patience' };
+
+// Only the guarantee that states one of the following rules judges it. See lesson-rules.ts.
+
+/** A server joins each higher term that it hears of, even while it has a leader. See term-rules.ts. */
+export const joinsHigherTerms = { name: 'joining' };
+
+/** A voter repeats its yes if the same candidate asks again. See voter-rules.ts. */
+export const repeatsItsYes = { name: 'repeating' };
+
+/** A candidate counts a yes even after a no from the same voter. See candidate-rules.ts. */
+export const countsEachYes = { name: 'counting' };
+
+/** A winner sends its first heartbeats at once. See leader-rules.ts. */
+export const announcesItself = { name: 'announcing' };
+
+/** Each wait for a leader is random, and within the lesson's range. See timer-rules.ts. */
+export const waitsAtRandom = { name: 'randomizing' };

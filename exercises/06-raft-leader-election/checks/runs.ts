@@ -1,6 +1,6 @@
 // Plays what the grader's properties generate, and counts whether the runs reach the situations that matter.
 import { cover, type FaultPlan, percentsOf, type Situations, type Trace, walk } from '#harness';
-import { electionWorld } from '../../shared/election/cluster.ts';
+import { type Election, electionWorld } from '../../shared/election/cluster.ts';
 import { serverActionsIn } from '../../shared/election/actions.ts';
 import {
   type ElectionCluster,
@@ -10,7 +10,7 @@ import {
 import type { ElectionObligation } from '../../shared/election/monitor.ts';
 import { ElectionRivals } from '../../shared/election/rivals.ts';
 import { firstSeatOf } from '../../shared/election/walks.ts';
-import { attempt } from './cluster.ts';
+import { attemptJudgedBy } from './lesson-rules.ts';
 import type { InvariantName, Raft } from './protocol.ts';
 import type { Move } from './walks.ts';
 
@@ -28,11 +28,20 @@ interface Generated {
  * whose monitor judges these obligations. Then a whole cluster runs with the faults.
  */
 export function runOf(cluster: ElectionCluster, ...obligations: readonly ElectionObligation[]) {
+  return runJudgedBy(attemptJudgedBy({}), cluster, obligations);
+}
+
+/** Like `runOf`, with another monitor. */
+export function runJudgedBy(
+  election: Election,
+  cluster: ElectionCluster,
+  obligations: readonly ElectionObligation[],
+) {
   return ({ faults, moves }: Generated) => {
     const seat = firstSeatOf(Object.keys(cluster.logs).length);
-    walk(new ElectionRivals(attempt, { ...seat, duties: obligations }).moves, moves);
+    walk(new ElectionRivals(election, { ...seat, duties: obligations }).moves, moves);
     // On such a slow network several campaigns are under way at once.
-    const { trace } = electionWorld(attempt, cluster, {
+    const { trace } = electionWorld(election, cluster, {
       faults,
       latencyMs: [1, MAX_LATENCY_MS],
     }).runFor(RUN_MS);

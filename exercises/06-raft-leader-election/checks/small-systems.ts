@@ -1,5 +1,6 @@
 // Model checking: every order of events, in clusters that are small enough for that.
 import { smallElection } from '../../shared/election/cluster.ts';
+import { withShortTimersAtOnce } from '../../shared/election/short-timers.ts';
 import { RaftServer } from '../raft-leader-election.ts';
 import type { Raft } from './protocol.ts';
 import { initial } from './state.ts';
@@ -11,6 +12,8 @@ class ElectionOnlyServer extends RaftServer {
   }
 }
 
+const Server = withShortTimersAtOnce(ElectionOnlyServer);
+
 /**
  * A cluster with these logs, for model checking. It begins in term 3, and some run has to reach a win in `lastTerm`. The
  * search stops after `firstStates` states, but not before it has tried all runs of `deepEnough` steps.
@@ -19,7 +22,7 @@ export function small(raft: Raft, logs: Readonly<Record<string, readonly number[
   // `nothing` is the invariants' first state. `after` judges an event, and returns their next state.
   const invariants = { nothing: initial(), after: raft.stateMonitor(Object.keys(logs)) };
   return {
-    ...smallElection(ElectionOnlyServer, logs, invariants, { lastTerm: 5 }),
+    ...smallElection(Server, logs, invariants, { lastTerm: 5 }),
     deepEnough: 4,
     firstStates: 400_000,
   };

@@ -1,4 +1,4 @@
-// What the invariants remember of a run: the servers' logs, votes and wins, and the highest terms that they know.
+// What the invariants remember of a run: the servers' logs, votes and wins, and the highest terms that they have sent.
 import type { Fact, ProcessId, Rule } from '#harness';
 import { type Elections, keep } from '../../shared/election-invariants.ts';
 import {
@@ -12,7 +12,7 @@ import type { Message } from '../raft-leader-election.ts';
 
 /**
  * What servers did, by key. An action says who (`by`) `does` what in which `term`. `withVoteOrWin` records votes and
- * wins, and the functions below make the other keys. In keys and actions, `says` means sends, `hears` means receives, and
+ * wins, and the functions below make the other keys. In keys and actions, `says` means sends, and
  * a server `joins` the cluster with its log.
  */
 export type State = Elections<StampedAction>;
@@ -24,8 +24,6 @@ export const logKey = (id: ProcessId) => `${id} joins`;
 export const highestSentKey = (id: ProcessId) => `${id} says`;
 /** The key of the highest term that a server had sent before its last crash. */
 export const sentBeforeCrashKey = (id: ProcessId) => `${id} said`;
-/** The key of the highest term that a server has received since its last crash. */
-export const highestHeardKey = (id: ProcessId) => `${id} hears`;
 
 export const initial = (): State => ({});
 
@@ -36,14 +34,12 @@ export function next(state: State, fact: Fact<Message>): State {
   if (fact.type === 'write' && fact.key === 'log' && !state[logKey(by)])
     return keep(state, logKey(by), { ...actionAt(fact, 'joins', 0), log: fact.value as LogTerms });
   if (fact.type === 'crash') {
-    // A server may forget a term that it has only heard of.
-    const { [highestHeardKey(by)]: _, ...others } = state;
     const sent = state[highestSentKey(by)];
-    return sent ? keep(others, sentBeforeCrashKey(by), sent) : others;
+    return sent ? keep(state, sentBeforeCrashKey(by), sent) : state;
   }
   const updated = withVoteOrWin(state, fact);
   const message = messageTermIn(fact);
-  if (message === undefined) return updated;
-  const key = message.does === 'says' ? highestSentKey(by) : highestHeardKey(by);
+  if (message?.does !== 'says') return updated;
+  const key = highestSentKey(by);
   return message.term > (updated[key]?.term ?? -1) ? keep(updated, key, message) : updated;
 }

@@ -3,6 +3,7 @@
 // The stub peers are called rivals. A seat says which server is under test, with the cluster's logs and first term.
 import { type Draw, listOfMoves, walksOfMoves } from '#harness';
 import { ELECTION_OBLIGATIONS as obligations } from '../../shared/election/monitor.ts';
+import type { LessonRule } from '../../shared/election/obligations.ts';
 import { anySeat, firstSeatOf, walkInPhases } from '../../shared/election/walks.ts';
 import { allRemedies, type Settings } from '../election-stall-lab.ts';
 import { only } from './cluster.ts';
@@ -59,6 +60,9 @@ const withAnyTimeouts = (settings: Settings): readonly Settings[] =>
 const STICKINESS = withAnyTimeouts(only('stickiness'));
 const PRE_VOTE = withAnyTimeouts(only('preVote'));
 
+/** Only the guarantee `leader-alive` judges how soon a server gives up on a silent leader. */
+const waivesExpiry = (rule: LessonRule): boolean => rule === 'expiring';
+
 /** For an `example`: `count` walks of `length` moves from the mix. `others` says which logs the stub peers have. */
 function walksOf(
   count: number,
@@ -66,14 +70,18 @@ function walksOf(
   settings: readonly Settings[],
   mix: readonly Move[],
   others: Parameters<typeof anySeat>[1] = 'it can win',
+  { waives = waivesExpiry } = {},
 ) {
   const begin = (draw: Draw) =>
-    new Rivals({ ...anySeat(draw, others), duties: obligations }, draw.pick(settings)).allMoves;
+    new Rivals({ ...anySeat(draw, others), duties: obligations, waives }, draw.pick(settings))
+      .allMoves;
   return () => walksOfMoves({ count, length, mix, begin });
 }
 
 // The walks that the test file uses. The two numbers are how many walks, and how many moves in each.
-export const withCandidates = walksOf(30, 30, STICKINESS, VOTING);
+export const withCandidates = walksOf(30, 30, STICKINESS, VOTING, 'it can win', {
+  waives: () => false,
+});
 export const withSuccessors = walksOf(15, 30, STICKINESS, [
   ...VOTING,
   ...weighted(2, 'a successor asks'),
@@ -108,17 +116,21 @@ export const anyMoves = listOfMoves(50, [...ANYTHING, ...weighted(2, 'a candidat
  * 270 is more than a byte can count.
  */
 export function inALongLife(): void {
-  walkInPhases(new Rivals({ ...firstSeatOf(5), duties: obligations }, allRemedies).allMoves, [
-    [270, 'a timer runs out'],
-    [90, 'the leader of this term is heard for a while', 'a PreVote arrives'],
-    [1, 'the server wins an election'],
-    [60, 'a majority keeps answering'],
+  walkInPhases(
+    new Rivals({ ...firstSeatOf(5), duties: obligations, waives: waivesExpiry }, allRemedies)
+      .allMoves,
     [
-      40,
-      'a majority answers until the next check',
-      'a PreVote arrives',
-      'a candidate asks',
-      'the server wins an election',
+      [270, 'a timer runs out'],
+      [90, 'the leader of this term is heard for a while', 'a PreVote arrives'],
+      [1, 'the server wins an election'],
+      [60, 'a majority keeps answering'],
+      [
+        40,
+        'a majority answers until the next check',
+        'a PreVote arrives',
+        'a candidate asks',
+        'the server wins an election',
+      ],
     ],
-  ]);
+  );
 }

@@ -44,3 +44,7 @@ export function serverActionsIn(event: Happened): readonly ServerAction[] {
 export function serversIn(past: Elections<ServerAction>): readonly ProcessId[] {
   return Object.values(past).flatMap(({ does, by }) => (does === 'joins' ? [by] : []));
 }
+
+/** Whether an event is the note with which a server announces that it has won. */
+export const isWin = (event: Happened) =>
+  event.kind === 'note' && serverActionsIn(event).length > 0;

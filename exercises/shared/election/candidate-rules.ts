@@ -34,17 +34,26 @@ export class CandidateRules extends ElectionRules {
     const { term } = this.server;
     const voters = this.server.votersIn(term);
     if (!this.server.isMajority(voters.length)) return;
-    const noes = this.answers.filter((each) => each.message.term === term && !grantsVote(each));
-    const both = noes.find(({ from }) => voters.includes(from));
+    const both = this.#noesIn(term).find(({ from }) => voters.includes(from));
     const why = both
       ? ` ${both.from}'s no was its answer to a request from an earlier term.`
       : earlierLeadHint(this.server);
     const votes = `${voters.length + 1} of ${this.peers.length + 1} votes, from ${list([this.server.id, ...voters])}`;
     this.report(
-      'leading',
+      both ? 'counting' : 'leading',
       `didn't become leader of term ${term}, although it had a majority: ${votes}.${why}`,
       trigger,
     );
+  }
+
+  /** Whether so many peers have said no in the server's term that the others are no majority. It may then give up. */
+  hasLost(): boolean {
+    const refusers = new Set(this.#noesIn(this.server.term).map(({ from }) => from));
+    return !this.server.isMajority(this.peers.length - refusers.size);
+  }
+
+  #noesIn(term: number): readonly Post[] {
+    return this.answers.filter((each) => each.message.term === term && !grantsVote(each));
   }
 
   /** A server that announces a win with this note must have a majority of that term's votes. */

@@ -12,7 +12,7 @@ export class LeaderRules extends ElectionRules {
     const missed = this.peers.filter((id) => !sent.some(({ to }) => to === id));
     if (missed.length === 0) return;
     const what = `didn't send ${list(missed)} a heartbeat when it won term ${this.server.term}.`;
-    this.report('leading', what + earlierLeadHint(this.server), win);
+    this.report('announcing', what + earlierLeadHint(this.server), win);
   }
 
   checkHeartbeat(sent: Post): void {
@@ -23,9 +23,8 @@ export class LeaderRules extends ElectionRules {
       this.report('leading', `sent a heartbeat that names ${leaderId} as the leader.`, sent);
   }
 
-  /** The `missed` peers got no heartbeat for too long. A leader that has lost its quorum may stop, but only for all peers. */
-  checkSilence(missed: readonly ProcessId[], hasLostQuorum: boolean, last: TraceEvent): void {
-    if (hasLostQuorum && missed.length === this.peers.length) return;
+  /** The `missed` peers got no heartbeat for too long. */
+  reportSilence(missed: readonly ProcessId[], last: TraceEvent): void {
     const what = `won term ${this.server.term}, but then sent ${list(missed)} no heartbeat for more than ${LEADER_SILENCE_MS} ms`;
     this.report(
       'leading',

@@ -1,12 +1,19 @@
 // Follows one server through Raft's roles, and calls the rules that apply to each step. Those are in the files *-rules.ts.
 import { breaksRule, violates } from '../../../harness/engine/checks/verdict.ts';
-import { stepsIn } from '../../../harness/teaching/scripted/walks/steps.ts';
 import type { ProcessId } from '../../../harness/engine/simulator/process.ts';
+import type { Simulation } from '../../../harness/engine/simulator/simulation.ts';
 import type { Trace, TraceEvent } from '../../../harness/engine/simulator/trace.ts';
-import { serverActionsIn } from './actions.ts';
+import { isWin, serverActionsIn } from './actions.ts';
 import { CandidateRules } from './candidate-rules.ts';
+import { StepsWithLateMessages } from './late-messages.ts';
 import { LeaderRules } from './leader-rules.ts';
-import { ELECTION_SAFETY, type ElectionObligation } from './obligations.ts';
+import {
+  ELECTION_SAFETY,
+  type ElectionObligation,
+  isLessonRule,
+  LESSON_RULES,
+  type LessonRule,
+} from './obligations.ts';
 import { earlierLeadHint, hasWon, ObservedServer } from './observed-server.ts';
 import {
   type ElectionCluster,
@@ -32,9 +39,12 @@ export interface MonitorSetting extends ElectionCluster {
   readonly trace: Trace;
   /** The obligations that are judged. */
   readonly duties: readonly ElectionObligation[];
+  /**
+   * Asked when the server breaks one of the `LESSON_RULES`, to say whether it gets away with that. Default: each is judged
+   * with the obligation that it's a part of.
+   */
+  readonly waives?: (rule: LessonRule) => boolean;
 }
-
-const isWin = (event: TraceEvent) => event.kind === 'note' && serverActionsIn(event).length > 0;
 
 /**
  * Judges each step of one server by the rules of Raft's election. It only knows what the server has heard and said.
@@ -53,12 +63,14 @@ export class ElectionMonitor extends ObservedServer {
   /** The server's name and the end of its log, as its requests have to say them. */
   readonly #credentials: object;
   readonly #timeoutMs: Range;
-  readonly #newSteps: () => readonly ElectionStep[];
+  readonly #steps: StepsWithLateMessages;
   readonly #terms: TermRules;
   readonly #voter: VoterRules;
   readonly #candidate: CandidateRules;
   readonly #leader: LeaderRules;
   readonly #timer: TimerRules;
+  /** The term of the server's last message, or else its first term. */
+  #shownTerm: number;
 
   constructor(setting: MonitorSetting, timeoutMs: Range) {
     const { id, trace } = setting;
@@ -67,7 +79,8 @@ export class ElectionMonitor extends ObservedServer {
     this.#setting = setting;
     this.#credentials = { candidateId: id, ...logEnd(setting.logs[id]) };
     this.#timeoutMs = timeoutMs;
-    this.#newSteps = stepsIn(trace, [id]);
+    this.#steps = new StepsWithLateMessages(trace, id, this.peers);
+    this.#shownTerm = setting.firstTerm;
     const scope = { server: this, peers: this.peers, trace, report: this.breaks.bind(this) };
     this.#terms = new TermRules(scope);
     this.#voter = new VoterRules(scope);
@@ -76,9 +89,15 @@ export class ElectionMonitor extends ObservedServer {
     this.#timer = new TimerRules(scope, timeoutMs);
   }
 
+  /** Lets time pass while the server may still send a message for one of its steps. Call this before `catchUp`. */
+  awaitLateMessages(world: Pick<Simulation, 'nowMs' | 'runFor'>): void {
+    for (let at; (at = this.#steps.nextChanceAt()) !== undefined;)
+      world.runFor(Math.max(1, Math.ceil(at - world.nowMs)));
+  }
+
   /** Judges the steps since the last call, and a leader's silence until `nowMs`. Returns those steps. @throws Broken */
   catchUp(nowMs?: number): readonly ElectionStep[] {
-    const steps = this.#newSteps();
+    const steps = this.#steps.take();
     for (const step of steps) this.judge(step);
     if (this.role === 'leader' && nowMs !== undefined)
       this.watchLeader(this.trace.at(this.trace.length - 1), nowMs);
@@ -89,22 +108,28 @@ export class ElectionMonitor extends ObservedServer {
     const { trigger, sent, did } = step;
     if (this.role === 'leader') this.watchLeader(trigger, trigger.at);
     if (trigger.kind === 'restart') this.restarts();
+    this.noticeResignation(step);
     const got = this.#heededIn(step);
 
     // The step is judged by what held before it.
+    const before = { term: this.term, role: this.role };
     const heardTerm = got ? senderTerm(got.message) : 0;
     const termsAhead = heardTerm - this.term;
-    const mayRestartTimer = this.role === 'leader' || this.isTermUnsure || termsAhead > 0;
+    let mayRestartTimer = this.role === 'leader' || this.isTermUnsure || termsAhead > 0;
     const hadVoted = this.votes.has(heardTerm) || heardTerm <= this.#voter.maybeVotedTerm;
 
     const timer = [trigger, ...did].findLast(isElectionTimer);
     if (timer) this.dueAt = timer.kind === 'timer-set' ? timer.at + timer.ms : undefined;
     if (got) this.hears(got);
+    this.#checkJoined(step, before);
     if (did.some(({ kind }) => kind === 'crash')) return this.#recordCrash(step);
 
+    const isRefused = got?.message.type === 'RequestVoteReply' && !grantsVote(got);
+    if (isRefused && this.role === 'candidate') mayRestartTimer ||= this.#candidate.hasLost();
     this.acts(step, mayRestartTimer);
     this.#checkOutput(step);
-    if (got?.message.type === 'RequestVote') this.#voter.checkGrants(got, sent, termsAhead);
+    if (got?.message.type === 'RequestVote')
+      this.#voter.checkGrants(got, sent, termsAhead, this.#mayStayWithLeader(step));
     if (got?.message.type === 'RequestVoteReply') this.#checkWins(step);
     if (this.role !== 'leader' && step.got?.from !== this.id)
       this.#timer.check(step, { mayRestartTimer, hadVoted }, this.isTermUnsure);
@@ -166,12 +191,51 @@ export class ElectionMonitor extends ObservedServer {
     this.heartbeat = got;
   }
 
+  /**
+   * Notices a server that has heard of a higher term without joining it, as many real ones do while they have a leader. If
+   * that rule is waived, the monitor follows the server back into its term.
+   */
+  #checkJoined(step: ElectionStep, before: Pick<ObservedServer, 'term' | 'role'>): void {
+    if (this.term === this.#shownTerm) return;
+    const [first] = step.sent;
+    // A leader that steps down has to start its timer, even if it has nothing to say.
+    const isStillLeading =
+      before.role === 'leader' && !first && step.did.length === 0 && this.dueAt === undefined;
+    const term = isStillLeading ? before.term : termShownBy(step);
+    if (term === undefined || term >= this.term || term < this.#shownTerm) return;
+    if (this.isTermUnsure && !(step.got && senderTerm(step.got.message) > term)) return;
+    const did = first ? `sent a message of term ${senderTerm(first.message)}` : `led term ${term}`;
+    this.#terms.reportNotJoined(did, first ?? step.trigger);
+    this.term = term;
+    this.isTermUnsure = false;
+    if (term === before.term) this.role = before.role;
+    // The step's message looked outdated, but is from the server's term or a later one.
+    else if (step.got && senderTerm(step.got.message) === term) this.hears(step.got);
+  }
+
+  /** Whether a server that has heard of a higher term may silently have stayed with a leader that it has just heard. */
+  #mayStayWithLeader({ trigger, sent }: ElectionStep): boolean {
+    const isAlive = trigger.at - (this.heartbeat?.at ?? -Infinity) < this.#timeoutMs.max;
+    return isAlive && sent.length === 0 && this.term > this.#shownTerm;
+  }
+
+  /** A leader that has lost its quorum may step down into the next term, as LogCabin's does. Only its next message shows that. */
+  protected noticeResignation(step: ElectionStep): void {
+    if (termShownBy(step) !== this.term + 1) return;
+    const { got } = step;
+    if (got && got.from !== this.id && senderTerm(got.message) > this.term) return;
+    if (!hasWon(this, this.term) || !this.#hasLostQuorum()) return;
+    this.follows(this.term + 1);
+    this.hasSkippedATerm = true;
+  }
+
   #recordSent(sent: Post, got: Post | undefined): void {
     const { message, to } = sent;
     const term = senderTerm(message);
     this.#terms.checkSent(sent, got, this.isTermUnsure);
     if (term > this.term && this.isTermUnsure) this.hasSkippedATerm = true;
     this.term = term;
+    this.#shownTerm = term;
     this.isTermUnsure = false;
     if (message.type === 'RequestVote') this.#voter.recordVote(this.id, sent);
     if (message.type === 'AppendEntries') this.beats(sent);
@@ -248,7 +312,7 @@ export class ElectionMonitor extends ObservedServer {
   protected watchLeader(last: TraceEvent, nowMs: number): void {
     const isWithin = (ms: number, at = 0) => nowMs - at < ms;
     const answering = this.peers.filter((id) =>
-      isWithin(this.#timeoutMs.max, this.answerAt.get(id)),
+      isWithin(this.#timeoutMs.min, this.answerAt.get(id)),
     );
     if (!this.isMajority(answering.length)) this.aloneAt = nowMs;
     const missed = this.peers.filter(
@@ -256,22 +320,43 @@ export class ElectionMonitor extends ObservedServer {
     );
     if (missed.length === 0) return;
     this.role = 'follower';
-    this.#leader.checkSilence(missed, this.aloneAt >= Math.max(...this.beatAt.values()), last);
+    // A leader may have a timer for each peer, so its last heartbeats needn't have gone out at the same moment.
+    const times = [...this.beatAt.values()];
+    const hasStoppedForAll = Math.max(...times) - Math.min(...times) <= LEADER_SILENCE_MS;
+    if (!hasStoppedForAll || !this.#hasLostQuorum()) this.#leader.reportSilence(missed, last);
+  }
+
+  /** Whether the server has had a reason to step down since its last heartbeat. */
+  #hasLostQuorum(): boolean {
+    return this.aloneAt >= Math.max(...this.beatAt.values());
   }
 
   protected ledBefore(): string {
     return earlierLeadHint(this);
   }
 
+  /** Whether breaking an obligation, or a part of one, ends the check. */
+  judges(obligation: ElectionObligation | LessonRule): boolean {
+    const { duties, waives } = this.#setting;
+    if (!isLessonRule(obligation)) return duties.includes(obligation);
+    return waives ? !waives(obligation) : duties.includes(LESSON_RULES[obligation]);
+  }
+
   /** Ends the check, if this obligation is judged. `what` follows the server's name. @throws Broken */
   protected breaks(
-    obligation: ElectionObligation,
+    obligation: ElectionObligation | LessonRule,
     what: string,
     ...marks: readonly (TraceEvent | undefined)[]
   ): void {
-    if (!this.#setting.duties.includes(obligation)) return;
+    if (!this.judges(obligation)) return;
     // Raft's safety depends neither on timing nor on progress.
     const end = ELECTION_SAFETY.some((each) => each === obligation) ? violates : breaksRule;
     end(obligation, `${this.id} ${what}`, this.trace, ...marks);
   }
+}
+
+/** The term that a server was in when it sent a step's first message, not counting the term that a campaign adds. */
+function termShownBy({ trigger, sent: [first] }: ElectionStep): number | undefined {
+  const isCampaign = first?.message.type === 'RequestVote' && isElectionTimer(trigger);
+  return first && senderTerm(first.message) - (isCampaign ? 1 : 0);
 }

@@ -17,7 +17,7 @@ export abstract class ObservedServer {
   dueAt: number | undefined;
   /** The last heartbeat that the server followed. */
   heartbeat: Post | undefined;
-  /** Whether the server has started a new term because it restarted, as it may. */
+  /** Whether the server has started a new term because it restarted or stepped down, as it may. */
   hasSkippedATerm = false;
   /** The server's first vote in each term. A request is a vote for itself. */
   readonly votes = new Map<number, { readonly whom: ProcessId; readonly sent: Post }>();

@@ -146,7 +146,7 @@ export class ElectionRivals<Monitor extends ElectionMonitor = ElectionMonitor> {
   };
 
   /** A majority may answer this rarely, in ms, and the leader has to stay. */
-  protected readonly rarelyMs: number = 249;
+  protected readonly rarelyMs: number = 149;
 
   /** Mostly the server's term or the next one. */
   protected someTerm(draw: Draw): number {
@@ -251,8 +251,8 @@ export class ElectionRivals<Monitor extends ElectionMonitor = ElectionMonitor> {
   }
 
   protected passes(ms: number): void {
-    const { nowMs } = this.world.runFor(ms);
-    for (const { sent } of this.referee.catchUp(nowMs)) {
+    this.referee.awaitLateMessages(this.world.runFor(ms));
+    for (const { sent } of this.referee.catchUp(this.world.nowMs)) {
       for (const { to, message } of sent) {
         const byReceiver = this.#sent.get(message.type) ?? {};
         this.#sent.set(message.type, byReceiver);

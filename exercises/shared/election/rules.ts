@@ -4,7 +4,7 @@ import type { Step } from '../../../harness/teaching/scripted/walks/steps.ts';
 import type { ProcessId } from '../../../harness/engine/simulator/process.ts';
 import { show } from '../../../harness/engine/simulator/show.ts';
 import type { Trace, TraceEvent } from '../../../harness/engine/simulator/trace.ts';
-import type { ElectionObligation } from './obligations.ts';
+import type { ElectionObligation, LessonRule } from './obligations.ts';
 import type { ObservedServer } from './observed-server.ts';
 import type { ElectionMessage } from './protocol.ts';
 
@@ -13,7 +13,7 @@ export type ElectionStep = Step<ElectionMessage>;
 
 /** Ends the check with a sentence that follows the server's name. Returns if the guarantee doesn't judge that obligation. */
 type Report = (
-  obligation: ElectionObligation,
+  obligation: ElectionObligation | LessonRule,
   what: string,
   ...marks: readonly (TraceEvent | undefined)[]
 ) => void;

@@ -37,8 +37,10 @@ export const ELECTION_DEFINITION = {
   scriptedTimers: [],
   // The monitors have the obligations.
   obligations: [],
-  onSettle({ context, nowMs }: MonitoredRun): void {
-    for (const monitor of context.monitors.values()) monitor.catchUp(nowMs);
+  onSettle(run: MonitoredRun): void {
+    const monitors = [...run.context.monitors.values()];
+    for (const monitor of monitors) monitor.awaitLateMessages(run);
+    for (const monitor of monitors) monitor.catchUp(run.nowMs);
   },
   setUp({ trace }: MonitoredRun): void {
     // A row fires this timer long before it's due, which would look like a bug in the attempt.
@@ -93,9 +95,11 @@ export function deliverLatest(
   to: ProcessId,
   pattern: ElectionMessage,
 ): ElectionMessage | undefined {
-  const sent = arrives(run, from, to, { ...pattern });
+  const since = run.trace.length;
+  if (arrives(run, from, to, { ...pattern }) === undefined) return undefined;
   run.settle();
-  return sent?.findLast((each) => each.to === from)?.message as ElectionMessage | undefined;
+  return sentByServer(run, to, `${pattern.type}Reply`, since).findLast((each) => each.to === from)
+    ?.message;
 }
 
 /** Delivers a copy of each reply of a type that a server was ever sent. With `twice`, the reply itself follows, and is gone. */

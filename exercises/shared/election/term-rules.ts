@@ -1,4 +1,5 @@
 // The monitor's rules about terms: a server never goes back, joins each higher term, and leaves none without a reason.
+import type { TraceEvent } from '../../../harness/engine/simulator/trace.ts';
 import { when } from '../../../harness/teaching/scripted/wording.ts';
 import { type ElectionPost as Post, senderTerm } from './protocol.ts';
 import { ElectionRules } from './rules.ts';
@@ -17,10 +18,8 @@ export class TermRules extends ElectionRules {
       const why = `It had already sent a message of term ${senderTerm(said.message)}.${this.diskHint(said)}`;
       this.report('terms', `went back to term ${term}. ${why}`, said, sent);
     }
-    if (term < (isTermUnsure ? asked : this.server.term)) {
-      const what = `had heard of term ${this.server.term}, and still sent a message of term ${term}.`;
-      this.report('terms', what, sent);
-    }
+    if (term < (isTermUnsure ? asked : this.server.term))
+      this.reportNotJoined(`sent a message of term ${term}`, sent);
     if (term > this.server.term && !isTermUnsure) {
       const ignored = this.lastIgnored;
       const why = ignored
@@ -30,6 +29,11 @@ export class TermRules extends ElectionRules {
       this.report('waiting', what + why, ignored, sent);
     }
     this.#lastSent = sent;
+  }
+
+  /** The server has heard of a higher term, and `did` something that shows that it's still in a lower one. */
+  reportNotJoined(did: string, shownBy: TraceEvent): void {
+    this.report('joining', `had heard of term ${this.server.term}, and still ${did}.`, shownBy);
   }
 
   /** A campaign has to begin a term in which the server has never sent anything. */

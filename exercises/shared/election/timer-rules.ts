@@ -9,7 +9,7 @@ export type Range = { readonly min: number; readonly max: number };
 
 /** What held before a step. */
 interface Before {
-  /** Whether the server was leading, had just restarted, or was behind the term of the step's message. */
+  /** Whether the server was leading, had just restarted or lost its election, or was behind the term of the step's message. */
   readonly mayRestartTimer: boolean;
   /** Whether the server may have voted in the term of the step's message. */
   readonly hadVoted: boolean;
@@ -81,7 +81,7 @@ export class TimerRules extends ElectionRules {
     const { min, max } = this.#timeoutMs;
     if (ms < min || ms > max) {
       const what = `set its timer 'election' to ${ms} ms. Every wait takes from ${min} to ${max} ms.`;
-      this.report('patience', what, set);
+      this.report('randomizing', what, set);
     }
     const waits = this.#waits.get(cause) ?? [];
     this.#waits.set(cause, waits);
@@ -89,7 +89,7 @@ export class TimerRules extends ElectionRules {
     const what = `set its timer 'election' ${SAME_WAITS} times when it ${cause}, always to ${list([...new Set(waits.map((each) => `${Math.round(each)}`))])} ms`;
     const why =
       'Each wait should be random, or servers that collide once will collide again and again';
-    this.report('patience', `${what}. ${why}.`, set);
+    this.report('randomizing', `${what}. ${why}.`, set);
   }
 }
 

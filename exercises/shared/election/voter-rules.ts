@@ -29,14 +29,19 @@ export class VoterRules extends ElectionRules {
     }
   }
 
-  /** The server has to grant a request if it may. The request's term was so far `ahead` of the server's. */
-  checkGrants(got: Post, sent: readonly Post[], ahead: number): void {
+  /**
+   * The server has to grant a request if it may. The request's term was so far `ahead` of the server's. If the server
+   * `staysWithLeader`, its fault is that it hasn't joined that term.
+   */
+  checkGrants(got: Post, sent: readonly Post[], ahead: number, staysWithLeader: boolean): void {
     const { from } = got;
     const term = senderTerm(got.message);
     const first = this.server.votes.get(term);
     const isFree = first ? first.whom === from : term > this.maybeVotedTerm;
-    if (term < this.server.term || !isFree || this.server.isBehind(from)) return;
+    if (term !== this.server.term || !isFree || this.server.isBehind(from)) return;
     if (sent.some((each) => each.to === from && grantsVote(each))) return;
+    // Once a term has a leader, no vote in it can change anything. So etcd and Kafka give none.
+    if (this.server.heartbeat?.message.term === term) return;
     const why = first
       ? 'it had already voted for it. The same question deserves the same answer'
       : `${this.#whyFree(term)}, and ${this.server.bothLogs(from)}`;
@@ -50,7 +55,7 @@ export class VoterRules extends ElectionRules {
       this.diskHint(),
     ].join('');
     this.report(
-      'granting',
+      staysWithLeader ? 'joining' : first ? 'repeating' : 'granting',
       `didn't vote for ${from} in term ${term}, although ${why}.${more}`,
       sent[0] ?? got,
     );

@@ -15,6 +15,7 @@ import {
   LEADER_SILENCE_MS,
   senderTerm,
 } from '../../../shared/election/protocol.ts';
+import { LESSON_RULES } from '../../../shared/election/obligations.ts';
 import type { ElectionStep } from '../../../shared/election/rules.ts';
 import type { Settings } from '../../election-stall-lab.ts';
 import { CheckQuorumRules } from './check-quorum-rules.ts';
@@ -23,7 +24,10 @@ import { PreCandidateRules } from './pre-candidate-rules.ts';
 import { VoterRules } from './voter-rules.ts';
 
 // The names that the monitor reports.
-declareRules({ invariants: ELECTION_SAFETY, rules: ELECTION_OBLIGATIONS });
+declareRules({
+  invariants: ELECTION_SAFETY,
+  rules: [...ELECTION_OBLIGATIONS, ...Object.keys(LESSON_RULES)],
+});
 
 export class Monitor extends ElectionMonitor {
   readonly #settings: Settings;
@@ -37,7 +41,7 @@ export class Monitor extends ElectionMonitor {
     const { peers, trace } = this;
     const scope = { server: this, peers, trace, report: this.breaks.bind(this) };
     this.#settings = settings;
-    this.#voter = new VoterRules(scope, settings);
+    this.#voter = new VoterRules(scope, settings, this.judges('expiring'));
     this.#preCandidate = new PreCandidateRules(scope);
     this.#leader = new LeaderRules(scope);
     this.#quorum = new CheckQuorumRules(scope, this.answerAt);
@@ -122,6 +126,9 @@ export class Monitor extends ElectionMonitor {
     this.checkAsks(step, { type: 'PreVote', nextTerm: this.term + 1 }, hint);
     this.role = 'pre-candidate';
   }
+
+  /** This lesson is about needless terms, so a leader that steps down has to keep its own. */
+  protected override noticeResignation(): void {}
 
   /** The server announces a win. */
   protected override leads(note: TraceEvent): void {

@@ -9,13 +9,18 @@ const USUAL_MIN_TIMEOUT_MS = 150;
 
 export class VoterRules extends ElectionRules {
   readonly #settings: Settings;
+  readonly #judgesExpiry: boolean;
 
-  constructor(scope: ElectionRuleScope, settings: Settings) {
+  constructor(scope: ElectionRuleScope, settings: Settings, judgesExpiry: boolean) {
     super(scope);
+    this.#judgesExpiry = judgesExpiry;
     this.#settings = settings;
   }
 
-  /** Whether the server has a live leader, and why. In the last ms of the shortest timeout, either view is right. */
+  /**
+   * Whether the server has a live leader, and why. In the last ms of the shortest timeout, either view is right. If the rule
+   * 'expiring' is waived, that goes on until the longest one.
+   */
   leaderAt(nowMs: number): { readonly is: 'alive' | 'gone' | 'either'; readonly why: string } {
     if (this.server.role === 'leader') return { is: 'alive', why: 'it was the leader itself' };
     if (this.server.wins.at(-1)?.term === this.server.term)
@@ -23,10 +28,11 @@ export class VoterRules extends ElectionRules {
     const { heartbeat } = this.server;
     if (heartbeat?.message.term !== this.server.term)
       return { is: 'gone', why: `it had no leader in term ${this.server.term}` };
-    const { min } = this.#settings.electionTimeoutMs;
+    const { min, max } = this.#settings.electionTimeoutMs;
     const ms = nowMs - heartbeat.at;
     const limit = min === USUAL_MIN_TIMEOUT_MS ? '' : ` (settings.electionTimeoutMs.min is ${min})`;
-    if (ms > min) return { is: 'gone', why: `it hadn't heard its leader for ${ms} ms${limit}` };
+    if (ms > (this.#judgesExpiry ? min : max))
+      return { is: 'gone', why: `it hadn't heard its leader for ${ms} ms${limit}` };
     const zero = heartbeat.at === 0 ? '. That was at 0 ms, which is a time like any other' : '';
     return {
       is: ms < min - 1 ? 'alive' : 'either',

@@ -1,0 +1,48 @@
+// Some rules of the lesson harm no safety property, and the rest of the election works without them. Each is only judged
+// by the guarantee that states it, so that breaking it costs no other points.
+import { says, simulate, StubPeer, type Process } from '#harness';
+import type { Election } from '../../shared/election/cluster.ts';
+import type { LessonRule } from '../../shared/election/obligations.ts';
+import { type ElectionPost, grantsVote, MAX_DELAY_MS } from '../../shared/election/protocol.ts';
+import { RaftServer } from '../raft-leader-election.ts';
+import { attempt } from './cluster.ts';
+
+/** For each rule that a guarantee judges: whether it applies to this attempt. That's only asked once the rule is broken. */
+export type JudgedRules = Partial<Record<LessonRule, () => boolean>>;
+
+/** The attempt, with a monitor that waives all other rules of the lesson. */
+export const attemptJudgedBy = (rules: JudgedRules): Election => ({
+  ...attempt,
+  refereeOf: (setting) => attempt.refereeOf({ ...setting, waives: (rule) => !rules[rule]?.() }),
+});
+
+/** Only if the attempt's voters answer an old request can its candidates get a no and a yes from one voter in one term. */
+const answersOldRequests = () => answersTo(5, 4).length === 2;
+
+/** Only a voter that repeats its yes shows whether it still knows after a crash whom it has voted for. */
+const repeatsItsYes = () => answersTo(4, 4).filter(grantsVote).length === 2;
+
+/** What a new server answers when one candidate asks for its vote in each of these terms. */
+function answersTo(...terms: readonly number[]): readonly ElectionPost[] {
+  const world = simulate<Process<never>>({
+    processes: { s1: RaftServer, s2: StubPeer, s3: StubPeer },
+    latencyMs: 0,
+  });
+  for (const term of terms) {
+    const request = { term, candidateId: 's2', lastLogIndex: 0, lastLogTerm: 0 };
+    says(world, 's2', 's1', { type: 'RequestVote', ...request });
+    world.runFor(MAX_DELAY_MS);
+  }
+  const sent = world.trace.all('send') as readonly ElectionPost[];
+  return sent.filter(({ message }) => message.type === 'RequestVoteReply');
+}
+
+const always = () => true;
+
+/** The rules that each of the examples states. */
+export const STATED = {
+  voting: { repeating: always },
+  crashing: { repeating: repeatsItsYes },
+  winning: { announcing: always, counting: answersOldRequests },
+  steppingDown: { joining: always },
+} satisfies Record<string, JudgedRules>;
