@@ -61,7 +61,11 @@ export const tour: Tour<Acceptor | Proposer, Message> = {
       `p1 wants pizza. But another lunch may be chosen already, so it first asks the acceptors, in ballot ${prepares('p1')}.`,
     );
 
-    for (const id of ['a1', 'a2', 'a3']) promises(id);
+    // A right proposer may only ask a majority at first.
+    const asked = world.trace
+      .all('send')
+      .filter(({ message }) => (message as Message).type === 'prepare');
+    for (const { to } of asked) promises(to);
     scene(
       'calm',
       "The acceptors report that they haven't voted. They also promise to ignore lower ballots, so that their reports stay true.",

@@ -5,6 +5,28 @@ const BALLOT =
 const COMPARE =
   'if (a.round !== b.round) return a.round - b.round;\n  if (a.proposer === b.proposer) return 0;\n  return a.proposer < b.proposer ? -1 : 1;';
 
+/** Acceptors reject a ballot below their promise, and answer a repeated request again. */
+const REJECTIONS = ['<=', '<'].map(
+  (sign) =>
+    [
+      `if (compare(ballot, this.promised) ${sign} 0) return;`,
+      "if (compare(ballot, this.promised) < 0) return this.send(from, { type: 'reject', ballot, promised: this.promised });",
+    ] as const,
+);
+
+/** A known mistake begins with these edits. */
+export const pausesAfterARejection = [
+  ...REJECTIONS,
+  [
+    'return; // a request, for acceptors',
+    `if (message.type !== 'reject' || compare(message.ballot, this.ballot) !== 0) return;
+        if (this.phase !== 'prepare' && this.phase !== 'accept') return;
+        this.ballot = message.promised;
+        this.enter('idle');
+        this.setTimer('retry', 10 + 30 * this.random());`,
+  ],
+] as const;
+
 export default alsoRight(
   {
     'has whole numbers for ballots, and asks only the acceptors that promised': [
@@ -26,22 +48,8 @@ export default alsoRight(
     ],
 
     'says no, and jumps above the ballot in its way': [
-      [
-        'if (compare(ballot, this.promised) <= 0) return;',
-        "if (compare(ballot, this.promised) < 0) return this.send(from, { type: 'reject', ballot, promised: this.promised });",
-      ],
-      [
-        'if (compare(ballot, this.promised) < 0) return;',
-        "if (compare(ballot, this.promised) < 0) return this.send(from, { type: 'reject', ballot, promised: this.promised });",
-      ],
-      [
-        'return; // a request, for acceptors',
-        `if (message.type !== 'reject' || compare(message.ballot, this.ballot) !== 0) return;
-        if (this.phase !== 'prepare' && this.phase !== 'accept') return;
-        this.ballot = message.promised;
-        this.enter('idle');
-        this.setTimer('retry', this.random() * 150);`,
-      ],
+      ...pausesAfterARejection,
+      ['10 + 30 * this.random()', 'this.random() * 150'],
     ],
 
     'follows the paper to the letter, and waits by its name': [
@@ -160,6 +168,59 @@ export default alsoRight(
     'remembers the highest proposal of all its ballots': [
       ['    this.highest = { ballot: lowest, value: this.wanted };\n', ''],
       ['this.wanted = value;', 'this.highest = { ballot: lowest, value };'],
+    ],
+  },
+  {
+    // Tencent/phxpaxos, src/algorithm/proposer.cpp.
+    'repeats its request until it is rejected, as PhxPaxos does': [
+      ...REJECTIONS,
+      [
+        'return; // a request, for acceptors',
+        "if (message.type === 'reject' && compare(message.promised, this.rival) > 0) this.rival = message.promised;",
+      ],
+      ['wanted: Value = null;', 'wanted: Value = null;\n  rival = lowest;'],
+      [
+        'override timeout(): void {',
+        `override timeout(): void {
+    if (compare(this.rival, this.ballot) > 0) this.ballot = this.rival;
+    else {
+      const { ballot, highest } = this;
+      if (this.phase === 'prepare') this.broadcast({ type: 'prepare', ballot });
+      else this.broadcast({ type: 'accept', ballot, value: highest.value });
+      return this.setTimer('retry', retryMs + retryMs * this.random());
+    }`,
+      ],
+    ],
+  },
+  {
+    'retries much sooner after a rejection than after a silence, as PhxPaxos does':
+      pausesAfterARejection,
+  },
+  {
+    'skips phase 1 in the lowest ballot': [
+      "    this.broadcast({ type: 'prepare', ballot: this.ballot });",
+      `    if (this.id === 'p1' && this.ballot.round === 1) {
+      this.enter('accept');
+      this.broadcast({ type: 'accept', ballot: this.ballot, value: this.wanted });
+    } else this.broadcast({ type: 'prepare', ballot: this.ballot });`,
+    ],
+  },
+  {
+    'asks a majority first, and the others if that stays silent': [
+      [
+        "    this.broadcast({ type: 'prepare', ballot: this.ballot });",
+        "    this.ask(this.everyone.slice(0, majority(this.everyone.length)));\n    this.setTimer('others', 70);",
+      ],
+      [
+        '  override timeout(): void {',
+        `  ask(acceptors: readonly ProcessId[]): void {
+    if (this.phase !== 'prepare') return;
+    for (const id of acceptors) this.send(id, { type: 'prepare', ballot: this.ballot });
+  }
+
+  override timeout(timer: string): void {
+    if (timer === 'others') return this.ask(this.everyone.slice(majority(this.everyone.length)));`,
+      ],
     ],
   },
 );

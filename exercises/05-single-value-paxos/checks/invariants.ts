@@ -5,7 +5,7 @@
 // acceptor has accepted, and a report is the vote that a promise carries.
 import { list, needsHistory, type Rule, same, show } from '#harness';
 import type { Message } from '../single-value-paxos.ts';
-import { request } from './cluster.ts';
+import { isLowestBallot, request } from './cluster.ts';
 import {
   highest,
   isAbove,
@@ -86,10 +86,15 @@ export const ofProposers = {
     return [sentence, other];
   },
 
-  /** A proposer only proposes once promises from a majority have arrived. */
+  /**
+   * A proposer only proposes once promises from a majority have arrived. In the lowest of all ballots it needn't ask for
+   * any, because they could report nothing.
+   */
   waitsForMajority: needsHistory<Invariant>(function waitsForMajority(proposal, history, next) {
     if (proposal.type !== 'accept' || next === history.state) return;
-    const heard = history.all('got promise', { by: proposal.by, ballot: proposal.ballot });
+    const { by, ballot } = proposal;
+    if (isLowestBallot(ballot) && !history.last('prepare', { by, ballot })) return;
+    const heard = history.all('got promise', { by, ballot });
     if (!isMajority(peersOf(heard).length, history)) return tooFewPromises(proposal, history);
   }),
 } satisfies Record<string, Invariant>;

@@ -1,8 +1,16 @@
 // The runs of the liveness properties: a proposer that's left alone after the faults, and two that interrupt each other.
 import { breaksRule, cover, declareRules, hangs, percentsOf, same, waitUntil } from '#harness';
-import type { FaultPlan, ProcessId, Protocol, Simulation, Situations, Trace } from '#harness';
-import { Acceptor, type Ballot, type Message } from '../single-value-paxos.ts';
-import { lastBallot, PATIENCE_MS, SLOW_DISK_TIMER } from './cluster.ts';
+import type {
+  FaultPlan,
+  ProcessId,
+  Protocol,
+  Simulation,
+  Situations,
+  Trace,
+  TraceEvent,
+} from '#harness';
+import { Acceptor, type Message } from '../single-value-paxos.ts';
+import { lastBallot, MAX_REPEATS, PATIENCE_MS, SLOW_DISK_TIMER } from './cluster.ts';
 import { proposer } from './protocol.ts';
 import { attemptsOf, learnedIn, type PaxosHistory, type State } from './state.ts';
 import { askFor, membersOf, playRequests, type Request, startCluster } from './timed-runs.ts';
@@ -15,21 +23,52 @@ const checkedHistoryOf = (world: Simulation) =>
   proposer.check(world.trace, membersOf(world), ['waitsForMajority', 'oneValuePerBallot']);
 
 const hasLearned = ({ trace }: Simulation, id: ProcessId) =>
-  trace.all('note').some((note) => note.process === id && learnedIn(note) !== undefined);
+  trace.all('note').some((note) => isLearning(note, id));
 
-/** Waits until p1 has begun another ballot than this one, or has learned. */
-function awaitBallot(world: Simulation, last: Ballot | undefined): void {
-  let seen = -1;
-  const isOver = () => {
-    // Most of the wait passes without an event, and then there's no need to search the trace.
-    if (seen === world.trace.length) return false;
-    if (!same(lastBallot(world, 'p1'), last) || hasLearned(world, 'p1')) return true;
-    seen = world.trace.length;
-    return false;
+/** Lets time pass until an event is the wanted one, or time is up. Each event is only looked at once. */
+function awaitEvent(
+  world: Simulation,
+  withinMs: number,
+  isWanted: (event: TraceEvent) => boolean,
+): boolean {
+  let seen = world.trace.length;
+  let isFound = false;
+  const look = () => {
+    while (!isFound && seen < world.trace.length) isFound = isWanted(world.trace.at(seen++));
+    return isFound;
   };
-  if (!waitUntil(world, isOver, PATIENCE_MS))
+  return waitUntil(world, look, withinMs);
+}
+
+const isLearning = (event: TraceEvent, id: ProcessId) =>
+  event.kind === 'note' && event.process === id && learnedIn(event) !== undefined;
+
+/** The type of the message, if the event is one that this proposer sends. */
+const typeSent = (event: TraceEvent, id: ProcessId) =>
+  event.kind === 'send' && event.from === id ? (event.message as Message)?.type : undefined;
+
+const isRequestOfP1 = (event: TraceEvent) =>
+  ['prepare', 'accept'].includes(typeSent(event, 'p1') ?? '');
+
+/** Waits until p1 makes its next attempt, or has learned. That's a new ballot, or a request that it repeats. */
+function awaitAttempt(world: Simulation): void {
+  if (hasLearned(world, 'p1')) return;
+  if (!awaitEvent(world, PATIENCE_MS, (event) => isRequestOfP1(event) || isLearning(event, 'p1')))
     failGaveUp(world.trace, checkedHistoryOf(world), 'p1');
 }
+
+/** Returns whether a proposer learns a value in time, and before it has asked for promises `MAX_ATTEMPTS` times. */
+function awaitLearning(world: Simulation, id: ProcessId, withinMs: number): boolean {
+  const attempts = new Set<number | undefined>();
+  const isOver = (event: TraceEvent) =>
+    isLearning(event, id) ||
+    (typeSent(event, id) === 'prepare' && attempts.add(event.cause).size > MAX_ATTEMPTS);
+  if (!hasLearned(world, id)) awaitEvent(world, withinMs, isOver);
+  return hasLearned(world, id);
+}
+
+/** A proposer that retries quickly is stopped by this count, before its run has too many events. */
+const MAX_ATTEMPTS = 80;
 
 // ── The faults end, and one proposer is left alone ───────────────────────────────────
 
@@ -50,7 +89,7 @@ interface Faults {
   readonly crashes: FaultPlan;
   readonly network: FaultPlan;
   readonly requests: readonly Request[];
-  /** After the faults, p1 reaches no acceptor for so many of its ballots. */
+  /** After the faults, p1 reaches no acceptor for so many of its attempts. */
   readonly outages: readonly { readonly ballots: number }[];
 }
 
@@ -83,11 +122,11 @@ export function leftAlone(
 /** When the faults end, and p1 is left alone. */
 const CALM_MS = 400;
 
-/** Partitions p1 from all acceptors for so many ballots. However long that takes, p1 has to keep trying. */
+/** Partitions p1 from all acceptors for so many attempts. However long that takes, p1 has to keep trying. */
 function cutOff(world: Simulation, ballots: number): void {
   const links = membersOf(world).map((id) => ['p1', id] as const);
   world.cut(links, 'p1 reaches no acceptor');
-  for (let begun = 1; begun < ballots; begun++) awaitBallot(world, lastBallot(world, 'p1'));
+  for (let begun = 1; begun < ballots; begun++) awaitAttempt(world);
   world.heal(links, 'p1 reaches the acceptors again');
 }
 
@@ -95,8 +134,7 @@ function cutOff(world: Simulation, ballots: number): void {
 export function learning<Name extends string>(paxos: Protocol<Message, Name, State>) {
   return (run: StableRun): void => {
     const { world, learners, withinMs } = run;
-    for (const id of learners)
-      if (!waitUntil(world, () => hasLearned(world, id), withinMs)) failUnlearned(id, run);
+    for (const id of learners) if (!awaitLearning(world, id, withinMs)) failUnlearned(id, run);
     paxos.check(world.trace, membersOf(world));
   };
 }
@@ -147,6 +185,10 @@ function interruptionOf(id: ProcessId, history: PaxosHistory) {
 
 /** How long an acceptor in a duel puts off each accept, as a share of the time between a proposer's first two ballots. */
 const DISK_DELAY_SHARE = 0.6;
+/** A disk that takes this much longer than a proposer's pause makes a livelock of a fixed pause, but not of a random one. */
+const PAUSE_FACTOR = 1.2;
+/** A disk takes at least as long as a message on a calm network, so a proposer that retries at once causes a livelock. */
+const MIN_DISK_DELAY_MS = 10;
 /** Each proposer in a duel gets the time of this many ballots, at its first pace, to learn a value. */
 const MAX_DUEL_BALLOTS = 40;
 
@@ -155,24 +197,50 @@ const MAX_DUEL_BALLOTS = 40;
  * that arrives while the other's accept still waits for the disk makes that ballot fail.
  */
 export function duel({ rivals: [rival] }: { rivals: readonly { percent: number }[] }): StableRun {
-  // A first run, in which no message arrives, measures how long p1 waits before it retries.
-  const probe = askFor(startCluster(3).hold(), 'p1', 'pizza');
-  awaitBallot(probe, undefined);
-  const beganMs = probe.nowMs;
-  awaitBallot(probe, lastBallot(probe, 'p1'));
-  const retryMs = probe.nowMs - beganMs;
-  // p1 still has to retry much later, because a duel may take many ballots.
-  awaitBallot(probe, lastBallot(probe.runFor(10 * retryMs), 'p1'));
+  const retryMs = measureRetry();
+  const start = (diskMs: number): StableRun => {
+    const world = askFor(startCluster(3, [], 1, slowAcceptor(diskMs)), 'p1', 'pizza');
+    const learners = rival === undefined ? ['p1'] : ['p1', 'p2'];
+    if (rival !== undefined)
+      askFor(world.runFor((diskMs / DISK_DELAY_SHARE) * (rival.percent / 100)), 'p2', 'sushi');
+    const why = `In this run, an acceptor only gets to each accept after ${Math.round(diskMs)} ms.`;
+    return { world, trace: world.trace, learners, withinMs: MAX_DUEL_BALLOTS * retryMs, why };
+  };
+  const diskMs = DISK_DELAY_SHARE * retryMs;
+  const first = start(diskMs);
+  const { world, withinMs } = first;
+  if (awaitLearning(world, 'p1', withinMs)) return first;
+  // A proposer may retry much sooner after a rejection than after a silence. Its random pause can't outlast a disk that
+  // was made slow for the longer wait, so it gets a disk that fits the shorter one.
+  const fasterMs = Math.max(MIN_DISK_DELAY_MS, PAUSE_FACTOR * shortestPause(world));
+  return start(Math.min(diskMs, fasterMs));
+}
 
-  const world = askFor(
-    startCluster(3, [], 1, slowAcceptor(DISK_DELAY_SHARE * retryMs)),
-    'p1',
-    'pizza',
-  );
-  if (rival !== undefined) askFor(world.runFor((retryMs * rival.percent) / 100), 'p2', 'sushi');
-  const learners = rival === undefined ? ['p1'] : ['p1', 'p2'];
-  const why = `In this run, an acceptor only gets to each accept after ${Math.round(DISK_DELAY_SHARE * retryMs)} ms.`;
-  return { world, trace: world.trace, learners, withinMs: MAX_DUEL_BALLOTS * retryMs, why };
+/** How long p1 waits before it retries, if no message arrives. */
+function measureRetry(): number {
+  const probe = askFor(startCluster(3).hold(), 'p1', 'pizza');
+  if (!probe.trace.events.some(isRequestOfP1)) awaitAttempt(probe);
+  const beganMs = probe.nowMs;
+  // A proposer that repeats its request in between is measured by its ballots, if it soon begins another.
+  const first = lastBallot(probe, 'p1');
+  let attempts = 0;
+  const hasNewBallot = () => !same(lastBallot(probe, 'p1'), first);
+  for (; attempts < MAX_REPEATS && !hasNewBallot(); attempts++) awaitAttempt(probe);
+  const retryMs = (probe.nowMs - beganMs) / (hasNewBallot() ? 1 : attempts);
+  // p1 still has to retry much later, because a duel may take many ballots.
+  awaitAttempt(probe.runFor(10 * retryMs));
+  return retryMs;
+}
+
+/** The shortest time from a message of the attempt's own, such as a rejection, to p1's next ballot. Infinity if there's none. */
+function shortestPause(world: Simulation): number {
+  const history = checkedHistoryOf(world);
+  const rejections = history.all('got other', { by: 'p1' });
+  const pauses = attemptsOf('p1', history).flatMap((attempt) => {
+    const rejection = rejections.findLast(({ index }) => index < attempt.index);
+    return rejection ? attempt.at - rejection.at : [];
+  });
+  return Math.min(...pauses);
 }
 
 const INTERRUPTED = "That's a livelock: the two proposers keep interrupting each other.";

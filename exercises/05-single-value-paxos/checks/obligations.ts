@@ -4,7 +4,7 @@
 // objects by returning a sentence, and the earlier facts that show it.
 import { type Fact, list, type Rule, same, show, unexpected } from '#harness';
 import { compare, lowest, type Message, nextBallot } from '../single-value-paxos.ts';
-import { proposers } from './cluster.ts';
+import { proposers, RIVAL } from './cluster.ts';
 import {
   highest,
   isAbove,
@@ -34,9 +34,23 @@ function isOwed(request: Request, history: PaxosHistory): boolean {
   );
 }
 
+/** Whether a request is an accept, and its acceptor hasn't promised that ballot. */
+export const isUnprepared = ({ type, by, ballot }: Request, history: PaxosHistory) =>
+  type === 'got accept' && !history.last('promise', { by, ballot });
+
 /** An acceptor says yes to a request unless it has got a higher one. */
 export const acceptorAnswers: Rule<Message, State> = (request, history) => {
   if (request.type !== 'got prepare' && request.type !== 'got accept') return;
+  return isUnprepared(request, history) ? undefined : unanswered(request, history);
+};
+
+/** It also says yes to an accept whose prepare it has missed. Otherwise each lost prepare would cost a vote. */
+export const acceptsWithoutPromise: Rule<Message, State> = (request, history) => {
+  if (request.type !== 'got accept') return;
+  return isUnprepared(request, history) ? unanswered(request, history) : undefined;
+};
+
+function unanswered(request: Request, history: PaxosHistory): ReturnType<Rule<Message>> {
   if (!isOwed(request, history)) return;
   const { type, by, peer } = request;
   const yes = type === 'got prepare' ? "'promise', ballot, accepted" : "'accepted', ballot, value";
@@ -45,7 +59,7 @@ export const acceptorAnswers: Rule<Message, State> = (request, history) => {
   return [
     `${by} didn't answer when ${peer} asked it to ${askedTo(request)}. It hadn't promised a higher ballot, so it should have sent ${peer} { type: ${yes} }.${instead}`,
   ];
-};
+}
 
 /** Objects if an acceptor has had its time to answer, and sent its yes elsewhere or for another ballot. */
 export function misdirected(request: Request, history: PaxosHistory): string | undefined {
@@ -70,7 +84,7 @@ function majorityAwaiting(
   history: PaxosHistory,
 ) {
   const ids = peersOf(history.all(type, { by, ballot }));
-  if (!isMajority(ids.length, history)) return undefined;
+  if (by === RIVAL || !isMajority(ids.length, history)) return undefined;
   const sinceCrash = history.sinceCrashOf(by);
   if (learnedNoteOf(by, history) || !same(sinceCrash.last('prepare', { by })?.ballot, ballot))
     return undefined;
@@ -119,7 +133,7 @@ export const stopsWhenDone: Rule<Message, State> = (prepare, history) => {
 
 /** Each new ballot of a proposer is higher than its last. It may repeat a prepare, but not after a restart. */
 export const ballotsRise: Rule<Message, State> = (prepare, history) => {
-  if (prepare.type !== 'prepare') return;
+  if (prepare.type !== 'prepare' || prepare.by === RIVAL) return;
   const { by, ballot } = prepare;
   const last = history.last('prepare', { by });
   if (!last || isAbove(prepare, last) || history.sinceCrashOf(by).last('prepare', { by, ballot }))

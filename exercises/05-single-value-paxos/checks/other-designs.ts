@@ -1,13 +1,17 @@
 // The lesson allows designs that a table (a drawn example run) doesn't foresee. These functions recognize them, so that
 // the table ends without a failure.
 import { GRACE_MS } from '#harness';
-import { rankedProposers } from './cluster.ts';
+import { rankedProposers, RIVAL } from './cluster.ts';
 import { attemptsOf, isAbove, type PaxosRun } from './state.ts';
 
 /** Whether a proposer is in a higher ballot than a table assumes, in a way that the lesson allows. */
 export function leftTheTable(run: PaxosRun): boolean {
-  return skipsRounds(run) || retriedEarly(run);
+  return skipsRounds(run) || retriedEarly(run) || neededARival(run);
 }
+
+/** Whether a proposer has kept its ballot until it was rejected, so that the tests had to play a rival. */
+const neededARival = ({ history }: PaxosRun) =>
+  history.last('prepare', { by: RIVAL }) !== undefined;
 
 /**
  * Whether a proposer retried before a row said so. Timers of up to `GRACE_MS` run out without waiting for a row, and a

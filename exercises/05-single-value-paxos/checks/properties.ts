@@ -54,7 +54,7 @@ export const learnsWhenLeftAlone = property({
     outages: listOf(
       1,
       { ballots: fc.constantFrom(1, 1, 1, 1, 12, 120) },
-      ({ ballots }) => `p1 is cut off until it begins its ballot number ${ballots}`,
+      ({ ballots }) => `p1 is cut off until it makes its attempt number ${ballots}`,
     ),
   },
   sizes: [3, 4, 5],

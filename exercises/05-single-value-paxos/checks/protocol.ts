@@ -1,9 +1,10 @@
 // The protocols that play tables. Some judge only one role, so that an early guarantee can hold before the later steps are written.
 import { Protocol } from '#harness';
-import { byRank, cluster, LUNCHES, messages, proposers } from './cluster.ts';
+import { byRank, cluster, clusterWithRival, LUNCHES, messages, proposers } from './cluster.ts';
 import { invariants, ofAcceptors, ofKnowledge, ofProposers } from './invariants.ts';
 import {
   acceptorAnswers,
+  acceptsWithoutPromise,
   ballotsRise,
   proposerLearns,
   proposerProposes,
@@ -17,16 +18,24 @@ const common = { messages, state: { initial, next }, verbs, valueNames: LUNCHES 
 
 const wholeCluster = {
   ...common,
-  cluster: (size: number) => cluster(size),
+  cluster: (size: number) => clusterWithRival(size),
   sizes: [3, 4, 5],
   invariants,
-  rules: [stopsWhenDone],
   obligations: [acceptorAnswers, proposerProposes, proposerLearns],
   isExcused: leftTheTable,
 };
 
-/** Judges acceptors and proposers together. */
-export const paxos = new Protocol(wholeCluster);
+/** Judges acceptors and proposers together, by all rules of the lesson. */
+export const paxos = new Protocol({
+  ...wholeCluster,
+  rules: [stopsWhenDone],
+  obligations: [...wholeCluster.obligations, acceptsWithoutPromise],
+});
+
+// A rule that the rest doesn't build on is only judged by the guarantee that states it, so that breaking it costs no
+// other points.
+const withoutExtraRules = new Protocol(wholeCluster);
+const untilStopped = new Protocol({ ...wholeCluster, rules: [stopsWhenDone] });
 
 /** For the choice of a value, which can be right before a proposer learns anything. */
 const untilProposed = new Protocol({
@@ -34,13 +43,19 @@ const untilProposed = new Protocol({
   obligations: [acceptorAnswers, proposerProposes],
 });
 
-/** One acceptor among stubs, so it can be tested before the proposer is written. */
-export const acceptor = new Protocol({
+const oneAcceptor = {
   ...common,
   cluster: () => cluster(1, { stubs: proposers }),
   sizes: [1],
   invariants: ofAcceptors,
-  obligations: [acceptorAnswers],
+};
+
+/** One acceptor among stubs, so it can be tested before the proposer is written. */
+export const acceptor = new Protocol({ ...oneAcceptor, obligations: [acceptorAnswers] });
+/** It also has to accept a ballot whose prepare it has missed. */
+export const unpreparedAcceptor = new Protocol({
+  ...oneAcceptor,
+  obligations: [acceptorAnswers, acceptsWithoutPromise],
 });
 
 /** Only proposers are judged, so a mistake in the acceptor doesn't cost their points, too. */
@@ -50,10 +65,10 @@ export const judgingProposers = (
 ) =>
   new Protocol({
     ...common,
-    cluster: (size) => ({ ...cluster(size, { stubs }), latencyMs: 1 }),
+    cluster: (size) => ({ ...clusterWithRival(size, { stubs }), latencyMs: 1 }),
     sizes: [3, 5, 4, 5],
     invariants: { ...ofProposers, ...ofKnowledge },
-    rules: [ballotsRise, stopsWhenDone],
+    rules: [ballotsRise],
     obligations,
   });
 
@@ -63,7 +78,9 @@ export const chooser = judgingProposers([], [proposerProposes]);
 
 // Each of these makes an example of a table.
 export const acceptorTable = (text: string) => () => acceptor.table(text);
-export const table = (text: string) => () => paxos.table(byRank(text));
+export const unpreparedAcceptorTable = (text: string) => () => unpreparedAcceptor.table(text);
+export const table = (text: string) => () => withoutExtraRules.table(byRank(text));
+export const stoppingTable = (text: string) => () => untilStopped.table(byRank(text));
 export const choiceTable = (text: string) => () => untilProposed.table(byRank(text));
 
 /** Plays a run of the game, just as it's drawn. */

@@ -60,9 +60,12 @@ function systemOf(
   };
   // A large system gets the reduced proposers below, which have fewer states.
   const isLarge = n === 3 || (n === 2 && Object.keys(budgets).length > 0);
-  // A trial run shows whether the attempt's proposer waits for a timer before its first prepare.
-  const beginsWithTimer =
-    paxos.play([row('p1 wants x')], 3, []).history.last('timeout') !== undefined;
+  // A trial run shows whether the attempt's proposer waits for a timer before its first request.
+  const { history } = paxos.play([row('p1 wants x')], 3, []);
+  const [first] = [...history.all('accept'), ...history.all('prepare')];
+  const beginsWithTimer = history
+    .all('timeout')
+    .some(({ index }) => index < (first?.index ?? Infinity));
   return {
     processes: { a1: Acceptor, a2: Acceptor, a3: Acceptor },
     clients: Object.fromEntries(

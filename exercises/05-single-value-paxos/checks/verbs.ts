@@ -25,8 +25,18 @@ import {
   rankedProposers,
   request,
 } from './cluster.ts';
-import { misdirected } from './obligations.ts';
-import { attemptsOf, highest, learnedIn, learnedNoteOf, reportIn, type PaxosRun } from './state.ts';
+import { awaitNextBallot, hasClient } from './next-ballot.ts';
+import { isUnprepared, misdirected } from './obligations.ts';
+import {
+  attemptsOf,
+  highest,
+  isMajority,
+  learnedIn,
+  learnedNoteOf,
+  peersOf,
+  reportIn,
+  type PaxosRun,
+} from './state.ts';
 import { acceptorsLearn, leftTheTable } from './other-designs.ts';
 import { failGaveUp, ballotName } from './wording.ts';
 
@@ -88,14 +98,15 @@ export const verbs = [
 
   verb('{who:proposer} prepares', PHASE_1, deliverPrepare),
 
-  // The proposer times out, and prepares a new ballot.
+  // The proposer gives up its ballot, and prepares a new one.
   verb('{who:proposer} tries again', PHASE_1, (run, row) => {
     const { who } = row;
     if (!run.history.last('call', { by: who })) impossible(`${who} has to prepare first`);
     if (!hasClient(run, who)) impossible(`${who} has no client any more`);
     if (learnedNoteOf(who, run.history)) impossible(`${who} has learned the value, so it's done`);
     if (!awaitNextBallot(run, who)) failGaveUp(run.trace, run.history, who);
-    return deliverPrepare(run, row);
+    // A proposer that has talked with the acceptors on the way may have heard that a value is chosen.
+    return !learnedNoteOf(who, run.history) && deliverPrepare(run, row);
   }),
 
   // A proposer may send its accept only to those that promised. If the row needs another acceptor, the table ends.
@@ -152,9 +163,19 @@ function deliverPrepare(run: PaxosRun, row: PlayedRow): boolean {
   if (!run.history.last('call', { by: who }))
     requestValue(run, who, 'xyz'.charAt(rankedProposers().indexOf(who)));
   const last = lastPrepare(run, who);
-  if (playRoundTrip(run, row, 'prepare', last.ballot)) return true;
-  if (run.history.since(last).last('crash', { by: who })) return false;
-  const sentence = `${who} started ballot ${ballotName(last.ballot)} without asking every acceptor for a promise.`;
+  const { ballot } = last;
+  // A proposer may ask some acceptors first, and the others if those stay silent, unless it has its majority already.
+  const hasMajority = isMajority(
+    peersOf(run.history.all('got promise', { by: who, ballot })).length,
+    run.history,
+  );
+  const hasAskedAll = () =>
+    [...row.answers.keys()].every((peer) => run.history.last('prepare', { by: who, peer, ballot }));
+  const hasLeft = () => !hasClient(run, who) || !same(lastPrepare(run, who).ballot, ballot);
+  if (!hasMajority) run.until(() => hasAskedAll() || hasLeft(), PATIENCE_MS, who);
+  if (playRoundTrip(run, row, 'prepare', ballot)) return true;
+  if (hasMajority || run.history.since(last).last('crash', { by: who })) return false;
+  const sentence = `${who} started ballot ${ballotName(ballot)} without asking every acceptor for a promise.`;
   fails(run, who, `${sentence} Any of them may be down.`);
 }
 
@@ -186,6 +207,11 @@ function playRoundTrip(
       !yes && !sinceArrival.last('crash', { by }) && sinceArrival.last(`got ${type}`, { by });
     const astray = unanswered && misdirected(unanswered, run.history);
     if (astray) fails(run, by, astray);
+    // An acceptor that only accepts what it has promised can't follow a table in which it misses the prepare.
+    if (unanswered && cell.startsWith('accepts') && isUnprepared(unanswered, run.history)) {
+      run.settle();
+      return false;
+    }
     expect(run, by, cell.replace(LATE, ''), asCell(yes));
     if (!cell.endsWith(LATE)) replies.push(...sinceArrival.all(yes?.type ?? 'other', { by }));
   }
@@ -223,13 +249,6 @@ function requestValue(run: PaxosRun, who: ProcessId, letter: string): void {
   if (!awaitNextBallot(run, who, lowest)) failGaveUp(run.trace, run.history, who);
 }
 
-/** Lets a proposer's timers run. Returns whether it leaves its ballot for a new one, learns or crashes. */
-function awaitNextBallot(run: PaxosRun, by: ProcessId, old = currentBallot(run, by)): boolean {
-  const isOver = () =>
-    !same(currentBallot(run, by), old) || !hasClient(run, by) || learnedNoteOf(by, run.history);
-  return Boolean(run.until(isOver, PATIENCE_MS, by));
-}
-
 /** Whether a proposer that hears nothing stops before it has begun so many ballots. */
 function stopsInSilence(ballots: number): boolean {
   const { label, act } = request('x');
@@ -252,12 +271,6 @@ function expect(run: PaxosRun, id: ProcessId, drawn: string, observed: string): 
 
 const lastPrepare = ({ history }: PaxosRun, by: ProcessId) =>
   history.last('prepare', { by }) ?? impossible(`${by} has to prepare first`);
-
-const currentBallot = ({ history }: PaxosRun, by: ProcessId) =>
-  history.sinceCrashOf(by).last('prepare', { by })?.ballot ?? lowest;
-
-const hasClient = ({ history }: PaxosRun, by: ProcessId) =>
-  history.sinceCrashOf(by).last('call', { by });
 
 /** The longest outage in the guarantee `alone`, in ballots. */
 const LONGEST_OUTAGE = 120;

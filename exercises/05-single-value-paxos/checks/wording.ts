@@ -18,6 +18,7 @@ import {
 import type { Ballot, Message, Proposal } from '../single-value-paxos.ts';
 import {
   attemptsOf,
+  isAbove,
   isMajority,
   isSame,
   type PaxosHistory,
@@ -173,10 +174,21 @@ export function failGaveUp(trace: Trace, history: PaxosHistory, by: ProcessId, w
       ...marks(begun, fact),
     );
   const since = history.since(begun);
-  const again = since.all('prepare', { by }).find(({ cause }) => cause !== begun.cause);
-  if (again)
-    failWith(`, and asked for it again${when(again)}. Every attempt needs a new ballot.`, again);
+  const again = [...since.all('prepare', { by }), ...since.all('accept', { by })]
+    .filter((each) => history.causeOf(each, 'timeout') && each.cause !== begun.cause)
+    .reduce<Fact<Message> | undefined>((a, b) => (a && a.index > b.index ? a : b), undefined);
+  const promise = history.all('promise').findLast((each) => isAbove(each, begun));
+  if (again && promise && again.index > promise.index)
+    failWith(
+      `, and still used it${when(again)}, although ${promise.by} had promised ${ballotName(promise.ballot)}. Only a higher ballot can get past that promise.`,
+      again,
+    );
   const out = since.last('timeout', { by });
+  if (again && again.cause === out?.index)
+    failWith(
+      `, and was still repeating its request${when(again)}. If acceptors ignore a repeated request, only a new ballot helps.`,
+      again,
+    );
   if (out)
     failWith(
       `. Its timer '${out.timer}' ran out${when(out)}, but it didn't start another one.`,

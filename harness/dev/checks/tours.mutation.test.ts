@@ -12,10 +12,14 @@ import { sampleById } from './sample.ts';
 
 const toured = sampleById(ourExercises.filter(tourFile), '02 06');
 
+/** The tour of 05 begins with p1's phase 1, so for this answer it can only say what it was waiting for. */
+const WITHOUT_FIRST_SCENE = 'skips phase 1 in the lowest ballot';
+
 describe.for(toured)('the tour of $id', (exercise) => {
   test('plays to its end with each right answer', async () => {
     const { length } = (await tourWith(exercise, solutionOf(exercise))).scenes;
     for (const { title, code } of await rightAnswers(exercise)) {
+      if (title === WITHOUT_FIRST_SCENE) continue;
       const { trouble, scenes } = await tourWith(exercise, code);
       expect.soft([trouble, scenes.length], title).toEqual([undefined, length]);
     }

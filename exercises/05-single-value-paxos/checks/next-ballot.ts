@@ -1,0 +1,59 @@
+// Gets a proposer to begin its next ballot. Most do that when their timer runs out. But a proposer may also keep repeating
+// its request until an acceptor rejects it, so such a one gets a rival.
+import { deliverEach, type ProcessId, roundTrip, same, says, talk } from '#harness';
+import { type Ballot, lowest, nextBallot } from '../single-value-paxos.ts';
+import { MAX_REPEATS, PATIENCE_MS, RIVAL } from './cluster.ts';
+import { attemptsOf, isAbove, learnedNoteOf, type PaxosHistory, type PaxosRun } from './state.ts';
+
+/** Whether a proposer has had a client since its last crash. */
+export const hasClient = ({ history }: PaxosRun, by: ProcessId) =>
+  history.sinceCrashOf(by).last('call', { by });
+
+const currentBallot = ({ history }: PaxosRun, by: ProcessId) =>
+  history.sinceCrashOf(by).last('prepare', { by })?.ballot ?? lowest;
+
+/** Lets a proposer's timers run. Returns whether it leaves the `old` ballot for a new one, learns or crashes. */
+export function awaitNextBallot(
+  run: PaxosRun,
+  by: ProcessId,
+  old = currentBallot(run, by),
+): boolean {
+  const isOver = () =>
+    !same(currentBallot(run, by), old) || !hasClient(run, by) || learnedNoteOf(by, run.history);
+  const news = run.history.since({ index: run.trace.length - 1 });
+  const repeats = () => countRepeats(run, by, news);
+  run.until(() => isOver() || repeats() >= MAX_REPEATS, PATIENCE_MS, by);
+  if (isOver()) return true;
+  if (repeats() === 0) return false;
+
+  overtake(run, by, old);
+  const playRound = () => {
+    for (const id of run.history.members)
+      if (!isOver()) deliverEach(run, roundTrip(run, by, run.newest(by, id)));
+  };
+  return talk(run, by, { isOver, playRound, patienceMs: PATIENCE_MS });
+}
+
+/** The number of steps in the `news` in which a proposer has sent an acceptor the same request again. */
+function countRepeats({ history }: PaxosRun, by: ProcessId, news: PaxosHistory): number {
+  const repeats = (['prepare', 'accept'] as const).flatMap((type) => {
+    const requests = news.all(type, { by });
+    if (requests.length === 0) return [];
+    // What came before the rival's last ballot makes no difference, and a long run has a lot of that.
+    const earlier = history.since(history.last('prepare', { by: RIVAL })).all(type, { by });
+    return requests.filter(({ peer, ballot, index }) =>
+      earlier.some((each) => each.index < index && each.peer === peer && same(each.ballot, ballot)),
+    );
+  });
+  return new Set(repeats.map(({ cause }) => cause)).size;
+}
+
+/** All acceptors get the rival's prepare. Its ballot is just above the proposer's, so that the next one can get past it. */
+function overtake(run: PaxosRun, by: ProcessId, own: Ballot): void {
+  const close = nextBallot(attemptsOf(by, run.history).at(-2)?.ballot ?? lowest, RIVAL);
+  const ballot = isAbove({ ballot: close }, { ballot: own }) ? close : nextBallot(own, RIVAL);
+  for (const id of run.history.members) {
+    says(run, RIVAL, id, { type: 'prepare', ballot });
+    deliverEach(run, run.newest(RIVAL, id));
+  }
+}
