@@ -83,14 +83,14 @@ example(
 
 example(
   'reached-at-once',
-  'A request succeeds as soon as a majority has said yes, without waiting for the rest.',
+  "A request succeeds as soon as a majority has said yes, and leaves its caller's list of replicas alone.",
   { points: 15 },
   examples.schedule(`
                    r1      r2      r3      r4      anna
     anna asks      yes     ·       ·       ·       ·
     anna hears     ·       yes     ·       ·       ·           half isn't a majority
     anna hears     ·       ·       yes     ·       reached     and r4 doesn't matter`),
-  closeVotes('yes', trueOutcome),
+  closeVotes('yes', trueOutcome, { watchesList: true }),
 );
 
 example(

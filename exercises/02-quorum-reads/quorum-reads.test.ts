@@ -245,7 +245,7 @@ safety(
 
 liveness(
   'ends-in-time',
-  'Every operation ends in time, and it succeeds if enough replicas stay up.',
+  'Every operation ends within 200 ms, and it succeeds if enough replicas stay up.',
   { points: 5, runs: 60, covers: covers.ending },
   endsDespiteCrashes,
 );

@@ -178,6 +178,8 @@ export default mistakes({
       ],
     ],
     breaks: 'reached-at-once',
+    breaksNoOther: true,
+    isUnsafe: false,
     lesson: 'The caller may still need that list. Cross replicas off a copy.',
   },
 });

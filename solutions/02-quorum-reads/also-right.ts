@@ -229,4 +229,68 @@ ${keep}`,
       ],
     ],
   },
+  {
+    // voldemort/voldemort, PerformSerialPutRequests.java.
+    'a client sends its value to one replica first, and then to the others, as Voldemort does': [
+      [
+        `for (const replica of quorum.replicas) {
+      this.send(replica, { type: 'store', request, key, version, value });
+    }`,
+        `const [master = ''] = this.replies.keys();
+    const store = { type: 'store', request, key, version, value } as const;
+    this.unsent = quorum.replicas.filter((id) => id !== master).map((id) => [id, store]);
+    this.send(master, store);
+    this.setTimer('others', 30);`,
+      ],
+      [
+        'counter = 0;',
+        `counter = 0;
+  unsent: (readonly [ProcessId, Store])[] = [];
+
+  sendToOthers(): void {
+    this.cancelTimer('others');
+    for (const [replica, store] of this.unsent.splice(0)) this.send(replica, store);
+  }`,
+      ],
+      ['this.acks.add(from);', 'this.sendToOthers();\n    this.acks.add(from);'],
+      [
+        "    if (timer === 'operation'",
+        "    if (timer === 'others') this.sendToOthers();\n    if (timer === 'operation'",
+      ],
+    ],
+  },
+  {
+    // weaviate/weaviate, usecases/replica/coordinator.go.
+    'a client only sends its value once W replicas are ready for it, as Weaviate does': [
+      [
+        `for (const replica of quorum.replicas) {
+      this.send(replica, { type: 'store', request, key, version, value });
+    }`,
+        `this.unsent = { type: 'store', request, key, version, value };
+    this.ready.clear();
+    for (const replica of quorum.replicas) this.send(replica, { type: 'ready?', request });`,
+      ],
+      [
+        'counter = 0;',
+        'counter = 0;\n  unsent: Store | undefined;\n  ready = new Set<ProcessId>();',
+      ],
+      [
+        "      case 'fetch':\n        return this.fetch(message, from);",
+        "      case 'ready?':\n        return this.send(from, { type: 'ready', request: message.request });\n      case 'fetch':\n        return this.fetch(message, from);",
+      ],
+      [
+        "      case 'fetched':\n        return this.onFetched(message, from);",
+        `      case 'ready': {
+        const { operation, unsent } = this;
+        if (operation?.request !== message.request || unsent === undefined) return;
+        if (this.ready.add(from).size < operation.quorum.W) return;
+        this.unsent = undefined;
+        for (const replica of operation.quorum.replicas) this.send(replica, unsent);
+        return;
+      }
+      case 'fetched':
+        return this.onFetched(message, from);`,
+      ],
+    ],
+  },
 );

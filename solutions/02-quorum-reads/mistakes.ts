@@ -570,6 +570,8 @@ export default mistakes({
       "    this.acks.clear();\n    this.setTimer('operation', operationTimeoutMs);\n",
     ],
     breaks: 'ends-in-time',
+    breaksNoOther: true,
+    isUnsafe: false,
     lesson: 'The 200 ms are for the whole operation. Its caller relies on that.',
   },
   'forgets its counter after a read': {

@@ -32,7 +32,7 @@ const STRANGERS = ['B1', 'r', 'constructor'];
 export function closeVotes(
   winner: Answer,
   invariant: StepInvariant,
-  { isNoisy = false } = {},
+  { isNoisy = false, watchesList = false } = {},
 ): () => void {
   const loser = winner === 'yes' ? 'no' : 'yes';
   return () => {
@@ -53,7 +53,7 @@ export function closeVotes(
       if (isNoisy) for (const id of [...others, ...STRANGERS]) sendAnswer(id, winner);
       sendAnswer(last, winner);
       inEachStep(invariant)(world.run());
-      checkListUnchanged(lent, asked);
+      if (watchesList) checkListUnchanged(lent, asked);
     }
   };
 }

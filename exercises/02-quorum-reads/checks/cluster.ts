@@ -7,6 +7,7 @@ import {
   type Message,
   neverWritten,
   type Operation,
+  operationTimeoutMs,
   Replica,
   type Value,
 } from '../quorum-reads.ts';
@@ -56,3 +57,6 @@ export function quorumsOf(N: number): readonly Quorum[] {
 export function quorumOf({ quorum }: ClientOperation & { readonly quorum?: Quorum }): Quorum {
   return quorum ?? { replicas: REPLICAS, R: 1, W: 1 };
 }
+
+/** Only `ends-in-time` holds a client to its timeout. Other guarantees let it take as long again, such as for a second phase. */
+export const OVERTIME_MS = operationTimeoutMs;

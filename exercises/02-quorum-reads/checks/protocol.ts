@@ -7,7 +7,7 @@ import {
   registerExamples,
 } from '../../shared/register/protocols.ts';
 import { type Message, type Operation, operationTimeoutMs } from '../quorum-reads.ts';
-import { beginRequest, cluster, messages, quorumOf, REPLICAS } from './cluster.ts';
+import { beginRequest, cluster, messages, OVERTIME_MS, quorumOf, REPLICAS } from './cluster.ts';
 import { keeps, OBSERVED, readsAreFresh, showDisk } from './invariants.ts';
 import { VARIANTS } from './variants.ts';
 
@@ -26,6 +26,7 @@ export const definition: Omit<RegisterDefinition<Message>, 'monitor'> = {
   invariants: { keeps },
   showDisk,
   patienceMs: operationTimeoutMs,
+  overtimeMs: OVERTIME_MS,
   writesBack: false,
   begin: (client, request, quorum) => beginRequest(request as Operation, quorum)(client),
 };

@@ -7,7 +7,7 @@ import type { Network, Task } from '../../shared/quorum-walk/moves.ts';
 import { QUORUM_WALK_INVARIANTS, type Requirement } from '../../shared/quorum-walk/monitor.ts';
 import { walkLong, walkQuorums } from '../../shared/quorum-walk/walker.ts';
 import { Client, operationTimeoutMs, Replica, type Value } from '../quorum-reads.ts';
-import { beginRequest, messages, quorumsOf, REPLICAS } from './cluster.ts';
+import { beginRequest, messages, OVERTIME_MS, quorumsOf, REPLICAS } from './cluster.ts';
 
 declareRules({ invariants: QUORUM_WALK_INVARIANTS });
 
@@ -21,6 +21,7 @@ const bob = {
   Replica,
   messages,
   patienceMs: operationTimeoutMs,
+  overtimeMs: OVERTIME_MS,
   begins: (client: Client, { op, key, quorum }: KeyTask, value: Value) =>
     beginRequest({ op, key, value }, quorum)(client),
 };

@@ -48,6 +48,8 @@ export interface QuorumWalk<P extends Process<never>, T extends Task> extends Ca
   readonly messages: readonly ExampleMessage[];
   readonly begins: (client: P, task: T, value: Stored) => void;
   readonly demands: readonly Requirement[];
+  /** How long an operation may outlast `patienceMs`, if another guarantee judges that limit. Default: 0. */
+  readonly overtimeMs?: number;
 }
 
 /**
@@ -138,6 +140,17 @@ function isAsking({ stores, heard, task, made, op }: TrackedOperation): boolean 
   );
 }
 
+type TypeFilter = (type: string) => boolean;
+
+/** Whether a type of message is one that the attempt has added. */
+const isOwnType: TypeFilter = (type) => !['fetch', 'fetched', 'store', 'stored'].includes(type);
+
+/** The requests of one half of an operation: the lesson's, and any of the attempt's own. */
+const inHalf =
+  (half: 'fetch' | 'store'): TypeFilter =>
+  (type) =>
+    type === half || isOwnType(type);
+
 /** What a walker needs besides its simulation. */
 export type WalkerOptions<P extends Process<never>, T extends Task> = Omit<
   QuorumWalk<P, T>,
@@ -181,7 +194,7 @@ export class Walker<P extends Process<never>, T extends Task> {
       case 'give':
         return this.#storeRivalWrite(move);
       case 'reach':
-        this.#deliverNew(this.#requests, move.to, move.type, move.onlyFirst);
+        this.#deliverNew(this.#requests, move.to, inHalf(move.type), move.onlyFirst);
         if (move.isHeard) this.#deliverNew(this.replies, move.to);
         return;
       case 'ask again':
@@ -260,9 +273,10 @@ export class Walker<P extends Process<never>, T extends Task> {
   protected close(): void {
     const operation = this.#open;
     if (operation === undefined) return;
-    const { network, patienceMs } = this.#options;
+    const { network, patienceMs, overtimeMs } = this.#options;
     if (network === 'mild') this.#finish([], []);
-    if (this.#open) this.#wait(operation.at + patienceMs - this.#world.nowMs);
+    if (this.#open) this.#wait(Math.max(0, operation.at + patienceMs - this.#world.nowMs));
+    if (this.#open && overtimeMs) this.#wait(overtimeMs);
   }
 
   #storeRivalWrite(move: Extract<Move<T>, { does: 'give' }>): void {
@@ -290,14 +304,21 @@ export class Walker<P extends Process<never>, T extends Task> {
     const untilMs = this.#world.nowMs + FINISH_MS;
     while (this.#open && this.#world.nowMs < untilMs) {
       const { size } = this.#arrived;
-      const type = isAsking(operation) ? 'fetch' : undefined;
-      for (const id of group()) {
-        if (this.#open) this.#deliverNew(this.#requests, id, type);
-        if (this.#open) this.#deliverNew(this.replies, id);
-      }
+      const only = isAsking(operation) ? inHalf('fetch') : undefined;
+      for (const id of group()) this.#exchange(id, only);
+      // Before it sends its value, a client may have a question of its own for the replicas that are to get it.
+      if (this.#arrived.size === size && only)
+        for (const id of told.filter((each) => !asked.includes(each)))
+          this.#exchange(id, isOwnType, isOwnType);
       if (this.#arrived.size === size) this.#wait(PAUSE_MS);
     }
     if (this.#open) this.#blame(operation, group());
+  }
+
+  /** While the operation is open, a replica gets some of its new messages, and some of the new replies come back. */
+  #exchange(id: ProcessId, requests?: TypeFilter, replies?: TypeFilter): void {
+    if (this.#open) this.#deliverNew(this.#requests, id, requests);
+    if (this.#open) this.#deliverNew(this.replies, id, replies);
   }
 
   /** These replicas should have been enough for the operation. */
@@ -339,14 +360,14 @@ export class Walker<P extends Process<never>, T extends Task> {
   #deliverNew(
     links: ReadonlyMap<ProcessId, readonly TracedMessage[]>,
     id: ProcessId,
-    type?: string,
+    only?: TypeFilter,
     onlyFirst = false,
   ): void {
     const since = this.#operation?.index ?? 0;
     const all = links.get(id) ?? [];
     const recent = all.slice(all.findLastIndex(({ index }) => index <= since) + 1);
     for (const each of recent.filter((event) => !this.#arrived.has(event))) {
-      if (type !== undefined && each.message.type !== type) continue;
+      if (only && !only(each.message.type)) continue;
       this.deliver(each);
       if (onlyFirst) return;
     }
@@ -367,12 +388,11 @@ export class Walker<P extends Process<never>, T extends Task> {
     while (this.#eventsSeen < events.length) this.#see(events[this.#eventsSeen++] as TraceEvent);
     const operation = this.#operation;
     if (operation === undefined || this.#isJudged) return;
-    const { patienceMs } = this.#options;
+    const { patienceMs, overtimeMs = 0 } = this.#options;
+    const limitMs = patienceMs + overtimeMs;
     const tookMs = Math.round((operation.end?.at ?? this.#world.nowMs) - operation.at);
     if (
-      operation.end === undefined
-        ? this.#world.nowMs >= operation.at + patienceMs
-        : tookMs > patienceMs
+      operation.end === undefined ? this.#world.nowMs >= operation.at + limitMs : tookMs > limitMs
     ) {
       hangs(this.#world, operation.by, overdue(operation, this.#world.trace, patienceMs));
     }

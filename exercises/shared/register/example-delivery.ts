@@ -1,9 +1,11 @@
 // How held messages arrive in the examples of a replicated register: once, or in some variants again and again.
 import { neverReplied } from '../../../harness/teaching/scripted/blame.ts';
+import { talk } from '../../../harness/teaching/scripted/protocol/talk.ts';
 import { waitUntil } from '../../../harness/teaching/scripted/wait.ts';
 import type { ProcessId } from '../../../harness/engine/simulator/process.ts';
+import { lastOf } from '../client-operations.ts';
 import type { ExampleRun } from './example-state.ts';
-import { DISK_MS, type RegisterMessage } from './exercise.ts';
+import { DISK_MS, isRequest, type RegisterMessage, SILENCE_MS } from './exercise.ts';
 
 type Filter = (message: RegisterMessage) => boolean;
 
@@ -19,6 +21,32 @@ export function exchange(
   deliverReplies(run, client, reached);
   return reached;
 }
+
+/**
+ * Lets a client talk with these replicas until a goal is reached, or its operation has ended. It may need several round
+ * trips, and may wait for a timer before it turns to a replica. Of its messages, `only` some may get through.
+ */
+export function talkUntil(
+  run: ExampleRun,
+  client: ProcessId,
+  replicas: readonly ProcessId[],
+  isReached: () => boolean = () => false,
+  only?: Filter,
+): void {
+  const isOver = () => isReached() || lastOf(run.trace, client)?.end !== undefined;
+  let rounds = 0;
+  const playRound = () => {
+    const reached = replicas.filter(
+      (id) => !isOver() && exchange(run, client, [id], only).length > 0,
+    );
+    if (reached.length > 0 && rounds < MAX_ROUND_TRIPS) rounds++;
+    return String(rounds);
+  };
+  talk(run, client, { isOver, playRound, patienceMs: SILENCE_MS });
+}
+
+/** Further round trips in one row don't count as progress, so that a client which asks for ever is stopped. */
+const MAX_ROUND_TRIPS = 10;
 
 /** Delivers the replies of these replicas, once each has had time to send one. @throws Broken if one stays silent */
 export function deliverReplies(
@@ -51,10 +79,9 @@ export function deliverNew(
   const first = nextMessage(run, from, to, only);
   for (let message = first; message !== undefined; message = nextMessage(run, from, to, only)) {
     oldMessages.add(message);
-    const isReply = message.type !== 'fetch' && message.type !== 'store';
     if (repeatsReplies) run.deliverCopy(from, to, exactly(message));
     else run.deliver(from, to, exactly(message));
-    if (repeatsReplies && isReply) run.deliverCopy(from, to, exactly(message));
+    if (repeatsReplies && !isRequest(message)) run.deliverCopy(from, to, exactly(message));
   }
   return first !== undefined;
 }

@@ -20,6 +20,7 @@ import {
   exchange,
   nextMessage,
   repeatOldReplies,
+  talkUntil,
 } from './example-delivery.ts';
 import {
   expectRepair,
@@ -30,9 +31,9 @@ import {
 import { type ExampleRun, VALUE_SETS, VALUE_WORDS } from './example-state.ts';
 import {
   beginOperation,
+  isRequest,
   isStore,
   type RegisterRequest,
-  SILENCE_MS,
   SOON_MS,
   TRY_ALL_HINT,
 } from './exercise.ts';
@@ -60,14 +61,17 @@ export const exampleVerbs = [
   verb('{who} writes {value}', { cells: ['{value}', 'stored'] }, (run, row) => {
     const storing = [...row.answers.keys()].filter((id) => row.answers.get(id) === 'stored');
     playFetchPhase(run, row, { op: 'write', value: run.context.values[row.value] });
-    playStorePhase(run, row.who, storing);
+    playStorePhase(run, row.who, storing, [...row.answers.keys()]);
     expectReplies(run, row);
-    if (storing.length >= run.context.quorum.W) expectResponse(run, row.who);
+    if (storing.length < run.context.quorum.W) return;
+    talkUntil(run, row.who, storing);
+    expectResponse(run, row.who);
   }),
 
   // More replicas get the value of an open write, and that makes a quorum.
   verb('{who} is done', STORES, (run, { who, answers }) => {
     playStorePhase(run, who, [...answers.keys()]);
+    talkUntil(run, who, [...answers.keys()]);
     expectResponse(run, who);
   }),
 
@@ -75,9 +79,7 @@ export const exampleVerbs = [
   verb('{who} reads[ {value}]', HAS_VALUE, (run, row) => {
     const { who, answers, value } = row;
     playFetchPhase(run, row, { op: 'read' });
-    const isOpen = () => lastOf(run.trace, who)?.end === undefined;
-    const talkTo = (id: ProcessId) => isOpen() && exchange(run, who, [id]).length > 0;
-    while ([...answers.keys()].filter(talkTo).length > 0);
+    talkUntil(run, who, [...answers.keys()]);
     expectReplies(run, row);
     expectResponse(run, who, value && run.context.values[value]);
   }),
@@ -137,8 +139,9 @@ function playFetchPhase(
   beginOperation(run, who, request);
   repeatOldReplies(run, who);
   for (const to of reached) {
-    // A client may ask some replicas first, and the others when those stay silent.
-    waitUntil(run, () => nextMessage(run, who, to) !== undefined, SILENCE_MS);
+    // A client may ask some replicas first, and the others when those stay silent. It may also begin with a question of its own.
+    const isAsked = () => nextMessage(run, who, to, isRequest) !== undefined;
+    talkUntil(run, who, reached, isAsked, (message) => !isRequest(message));
     if (deliverNew(run, who, to, (message) => !isStore(message))) continue;
     const store = nextMessage(run, who, to);
     if (store === undefined) hangs(run, who, `${who} never asked ${to}. ${TRY_ALL_HINT}`);
@@ -148,19 +151,36 @@ function playFetchPhase(
   deliverReplies(run, who, reached);
 }
 
-/** The value of a write reaches one of these replicas, and then the others. So a response after one ack shows. */
-function playStorePhase(run: ExampleRun, client: ProcessId, replicas: readonly ProcessId[]): void {
-  const groups = [replicas.slice(0, 1), replicas.slice(1)];
-  const reached = groups.flatMap((group) => exchange(run, client, group, isStore));
-  const missing = replicas.filter((to) => !reached.includes(to));
-  if (missing.length > 0) failUnsentValue(run, client, missing);
+/**
+ * The value of a write reaches one of these replicas, and then the others. So a response after one ack shows. The client's
+ * other messages get to all replicas `inReach`.
+ */
+function playStorePhase(
+  run: ExampleRun,
+  client: ProcessId,
+  replicas: readonly ProcessId[],
+  inReach = replicas,
+): void {
+  for (const group of [replicas.slice(0, 1), replicas.slice(1)]) {
+    // A client may first ask the replicas something else, or send its value to only some of them.
+    const unsent = () => group.filter((to) => nextMessage(run, client, to, isStore) === undefined);
+    talkUntil(
+      run,
+      client,
+      inReach,
+      () => unsent().length === 0,
+      (message) => !isStore(message),
+    );
+    if (unsent().length > 0) failUnsentValue(run, client, unsent());
+    exchange(run, client, group, isStore);
+  }
 }
 
 /** Lets a client's operation time out, if it's still open. */
 function awaitEnd(run: ExampleRun, client: ProcessId): void {
-  const { patienceMs } = run.context.exercise;
+  const { patienceMs, overtimeMs = 0 } = run.context.exercise;
   const last = () => lastOf(run.trace, client);
-  if (last() && !waitUntil(run, () => last()?.end !== undefined, patienceMs))
+  if (last() && !waitUntil(run, () => last()?.end !== undefined, patienceMs + overtimeMs))
     hangs(run, client, overdue(last()!, run.trace, patienceMs));
   run.settle();
 }

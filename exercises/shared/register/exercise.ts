@@ -1,4 +1,6 @@
 // What the tables of a replicated register, as in exercises 02 and 03, need to know about their exercise.
+import type { Typed } from '../../../harness/teaching/scripted/protocol/history.ts';
+import type { Run } from '../../../harness/teaching/scripted/protocol/run.ts';
 import type { ClientOperation } from '../../../harness/teaching/scripted/client-notes.ts';
 import type { Process, ProcessId } from '../../../harness/engine/simulator/process.ts';
 import type { Simulation } from '../../../harness/engine/simulator/simulation.ts';
@@ -11,6 +13,8 @@ export type RegisterRequest = Pick<ClientOperation, 'op' | 'key' | 'value'>;
 export interface RegisterExercise {
   /** The longest time that an operation may take. */
   readonly patienceMs: number;
+  /** How much longer an example waits for its end, if another guarantee judges that limit. Default: 0. */
+  readonly overtimeMs?: number;
   /** Whether a read has a second phase, in which it writes back what it found. */
   readonly writesBack: boolean;
   /** The quorum of an operation, given all replicas of the cluster and those that its row reaches. */
@@ -31,15 +35,20 @@ export interface RegisterContext {
 }
 
 /** The part of a protocol's `Run` that the verbs use. It's the same for the messages of any exercise. */
-export type RegisterRun<Context = RegisterContext> = Simulation & {
-  readonly context: Context;
-  settle(): unknown;
-};
+export type RegisterRun<Context = RegisterContext> = Simulation &
+  Pick<Run<Typed>, 'until'> & {
+    readonly context: Context;
+    settle(): unknown;
+  };
 
 /** `fetch`, `fetched`, `store`, `stored`, or a type that the attempt has added. */
 export type RegisterMessage = Copy & { readonly type: string };
 
 export const isStore = ({ type }: RegisterMessage): boolean => type === 'store';
+
+/** Whether a message is one of the lesson's two requests. */
+export const isRequest = ({ type }: RegisterMessage): boolean =>
+  type === 'fetch' || type === 'store';
 
 /** Adds the current key to a request or a message, if the exercise has keys. */
 export function withKey<T extends object>({ context: { key } }: RegisterRun, fields: T): T {

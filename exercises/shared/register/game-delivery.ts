@@ -6,7 +6,7 @@ import { impossible } from '../../../harness/teaching/scripted/protocol/verbs.ts
 import { waitUntil } from '../../../harness/teaching/scripted/wait.ts';
 import type { ProcessId } from '../../../harness/engine/simulator/process.ts';
 import { lastOf } from '../client-operations.ts';
-import { DISK_MS, isStore, type RegisterMessage } from './exercise.ts';
+import { DISK_MS, isRequest, isStore, type RegisterMessage } from './exercise.ts';
 import { answerersOf, type GameRun, hasQuorum, isOver, operationOf } from './game-state.ts';
 
 /** Enough to ask again, write back again, and ask once more. */
@@ -61,7 +61,19 @@ export function deliverAnswers(
     if (kind === 'ack') operation.acks.add(from);
     else if (operation.replies.size < operation.R) operation.replies.set(from, answer.message);
   }
+  playOwnRound(run, client, since);
   if (hasQuorum(operation)) playExtraRounds(run, client, since);
+}
+
+/** Some right programs ask the replicas a question of their own before they send a value. No row draws those messages. */
+function playOwnRound(run: GameRun, client: ProcessId, since: number): void {
+  for (const to of run.context.replicas) {
+    for (const question of sentSince(run, since, client, to).filter((each) => !isRequest(each))) {
+      const askedAt = run.trace.length;
+      deliver(run, client, to, question);
+      for (const answer of sentSince(run, askedAt, to, client)) deliver(run, to, client, answer);
+    }
+  }
 }
 
 /** Some right programs talk to their quorum once more before they respond. No row draws those messages. */

@@ -167,7 +167,10 @@ function playStorePhase(run: GameRun, { who, answers }: PlayedRow): void {
   if (replies.size < R)
     impossible(`${who} has sent no value, because that takes replies from ${R} replicas in time`);
   for (const [to, cell] of answers) {
-    const store = sentSince(run, since, who, to).find(isStore);
+    const findStore = () => sentSince(run, since, who, to).find(isStore);
+    // A write may send its value to some replicas first, and to the others when those stay silent.
+    if (op === 'write') waitUntil(run, () => findStore() !== undefined, SILENCE_MS);
+    const store = findStore();
     if (store === undefined && op === 'write') {
       const why = sentSince(run, since, who).some(isStore)
         ? ` to ${to}. ${TRY_ALL_HINT}`
