@@ -10,7 +10,7 @@ import type {
   TraceEvent,
 } from '#harness';
 import { Acceptor, type Message } from '../single-value-paxos.ts';
-import { lastBallot, MAX_REPEATS, PATIENCE_MS, SLOW_DISK_TIMER } from './cluster.ts';
+import { lastBallot, PATIENCE_MS, SLOW_DISK_TIMER } from './cluster.ts';
 import { proposer } from './protocol.ts';
 import { attemptsOf, learnedIn, type PaxosHistory, type State } from './state.ts';
 import { askFor, membersOf, playRequests, type Request, startCluster } from './timed-runs.ts';
@@ -221,11 +221,11 @@ function measureRetry(): number {
   const probe = askFor(startCluster(3).hold(), 'p1', 'pizza');
   if (!probe.trace.events.some(isRequestOfP1)) awaitAttempt(probe);
   const beganMs = probe.nowMs;
-  // A proposer that repeats its request in between is measured by its ballots, if it soon begins another.
+  // A proposer that repeats its request in between is measured by its ballots, unless it never begins another.
   const first = lastBallot(probe, 'p1');
   let attempts = 0;
   const hasNewBallot = () => !same(lastBallot(probe, 'p1'), first);
-  for (; attempts < MAX_REPEATS && !hasNewBallot(); attempts++) awaitAttempt(probe);
+  for (; probe.nowMs - beganMs < PATIENCE_MS && !hasNewBallot(); attempts++) awaitAttempt(probe);
   const retryMs = (probe.nowMs - beganMs) / (hasNewBallot() ? 1 : attempts);
   // p1 still has to retry much later, because a duel may take many ballots.
   awaitAttempt(probe.runFor(10 * retryMs));

@@ -2,8 +2,11 @@
 // its request until an acceptor rejects it, so such a one gets a rival.
 import { deliverEach, type ProcessId, roundTrip, same, says, talk } from '#harness';
 import { type Ballot, lowest, nextBallot } from '../single-value-paxos.ts';
-import { MAX_REPEATS, PATIENCE_MS, RIVAL } from './cluster.ts';
+import { PATIENCE_MS, RIVAL } from './cluster.ts';
 import { attemptsOf, isAbove, learnedNoteOf, type PaxosHistory, type PaxosRun } from './state.ts';
+
+/** A proposer that has repeated a request so often counts as one that keeps its ballot until it's rejected. */
+const MAX_REPEATS = 3;
 
 /** Whether a proposer has had a client since its last crash. */
 export const hasClient = ({ history }: PaxosRun, by: ProcessId) =>

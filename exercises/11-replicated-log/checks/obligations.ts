@@ -28,6 +28,12 @@ function fitsItsLog(request: RaftFact<'got AppendEntries'>, history: RaftHistory
   return prevLogIndex === 0 || (hasIt(history.stateBefore(request)) && hasIt(history.state));
 }
 
+/** The request that a server was handling when it sent a reply, unless that's a late reply to another leader. */
+function requestAnsweredBy(reply: RaftFact, history: RaftHistory) {
+  const request = history.causeOf(reply, 'got AppendEntries');
+  return request?.peer === reply.peer ? request : undefined;
+}
+
 // ── Rules: what a server must not do ─────────────────────────────────────────────────────────────
 
 const onlyLeadersSendEntries: RaftRule = (request, history, { leads }) => {
@@ -69,7 +75,7 @@ const refusesOldTerms: RaftRule = (fact, history, next) => {
 const confirmsWhatFits: RaftRule = (reply, history) => {
   if (reply.type !== 'AppendEntriesReply') return;
   const { by, term, success, matchIndex } = reply;
-  const request = history.causeOf(reply, 'got AppendEntries');
+  const request = requestAnsweredBy(reply, history);
   if (request?.term !== term) return;
   if (success && matchIndex >= Math.min(request.prevLogIndex + 1, lastIndexIn(request))) return;
   if (!fitsItsLog(request, history) || isCopyOrOvertaken(request, history)) return;
@@ -161,7 +167,7 @@ const answersItsLeader: RaftRule = (request, history, { maxTerms }) => {
 const followerApplies: RaftRule = (reply, history, { logs, applied }) => {
   if (reply.type !== 'AppendEntriesReply' || !reply.success) return;
   const { by, peer } = reply;
-  const request = history.causeOf(reply, 'got AppendEntries');
+  const request = requestAnsweredBy(reply, history);
   if (!request) return;
   const confirmed = Math.min(reply.matchIndex, lastIndexIn(request));
   if (applied[by]! >= Math.min(request.leaderCommit, confirmed)) return;
