@@ -69,3 +69,27 @@ test('a world can delay effects until the handler is done, and keep the disk in 
   world.hear(world.boot(), 'hello');
   expect(world.sent).toEqual(['you: 1 so far', 'you: 2 so far']);
 });
+
+/** Sets up its disk at its first start, and relies on that. */
+class Settled extends Process<string> {
+  readonly home: string;
+
+  constructor() {
+    super();
+    if (this.disk.read('address') === undefined) this.disk.write('address', { town: 'Aarhus' });
+    this.home = this.disk.read<{ town: string }>('address')!.town.toUpperCase();
+  }
+
+  receive(): void {}
+}
+
+test('a process that is down can be looked at, even if its first writes were lost', () => {
+  const host = new Host(new RealWorld(), 'me', ['me'], Settled);
+  expect(host.toLookAt()).toHaveProperty('home', 'AARHUS');
+  expect(host.disk.read('address')).toBeUndefined();
+
+  host.contents.write('address', {});
+  expect(() => host.toLookAt()).toThrow(
+    "me can't be built from its disk. Its constructor threw TypeError",
+  );
+});

@@ -98,6 +98,8 @@ export class Host implements Surroundings {
   #peers: readonly ProcessId[] | undefined;
   #disk: Disk | undefined;
   #contents: DiskContents | undefined;
+  /** What the constructor of a temporary instance has written. None of it reaches the disk. */
+  #temporaryWrites: Map<string, unknown> | undefined;
 
   constructor(
     world: World,
@@ -133,17 +135,26 @@ export class Host implements Surroundings {
 
   /**
    * Returns the process, for an invariant to inspect. While it's down, this builds a temporary instance from its disk,
-   * whose constructor has no effects.
+   * whose constructor has no effects, although it can read what it has written.
    */
   toLookAt(): Process {
     let made = this.instance;
     if (made !== undefined) return made;
+    let why = '';
     this.#run('the constructor', () => {
       this.hasCrashed = true;
-      made = construct(() => makeProcess(this.#maker), this) as Process;
+      this.#temporaryWrites = new Map();
+      try {
+        made = construct(() => makeProcess(this.#maker), this) as Process;
+      } catch (error) {
+        why = ` Its constructor threw ${String(error)}`;
+        throw error;
+      } finally {
+        this.#temporaryWrites = undefined;
+      }
     });
     if (made === undefined)
-      throw new RuleBroken(`${this.id} can't be built from its disk.`, 'nowhere');
+      throw new RuleBroken(`${this.id} can't be built from its disk.${why}`, 'nowhere');
     return made;
   }
 
@@ -303,9 +314,11 @@ export class Host implements Surroundings {
     return Object.assign(new OwnDisk(), {
       read: <T>(key: string) => {
         this.keysRead?.add(key);
-        return copyUnfrozen(this.contents.read(key)) as T | undefined;
+        const value = this.#temporaryWrites?.get(key) ?? this.contents.read(key);
+        return copyUnfrozen(value) as T | undefined;
       },
       write: (key: string, value: unknown) => {
+        this.#temporaryWrites?.set(key, value);
         if (!this.#mayAct('disk.write()')) return;
         this.contents.write(key, value);
         this.#world.record(this, 'write', { key, value: this.contents.read(key) });
