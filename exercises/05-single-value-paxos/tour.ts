@@ -44,7 +44,9 @@ export const tour: Tour<Acceptor | Proposer, Message> = {
         ({ from, message }) => from === id && message.type === type && message.value === 'pizza',
       );
     const heardPromises = (id: string) => {
-      const answers = seen('deliver', ({ to, message }) => to === id && message.type === 'promise');
+      const answers = world.trace
+        .all('deliver')
+        .filter(({ to, message }) => to === id && (message as Message).type === 'promise');
       check(`${id} to wait for two promises`, answers.length >= 2);
     };
     const learnsPizza = (id: string) => {

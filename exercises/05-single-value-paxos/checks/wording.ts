@@ -166,23 +166,33 @@ export function failGaveUp(trace: Trace, history: PaxosHistory, by: ProcessId, w
     const sentence = `${by} restarted and got a new request${when(call)}, but it didn't start a ballot within ten seconds.${knew}`;
     owes('retries', sentence + why, trace, ...marks(note, history.last('crash', { by }), call));
   }
-  const failWith: (rest: string, fact?: Fact<Message>) => never = (rest, fact) =>
+  const failWith: (rest: string, ...facts: (Fact<Message> | undefined)[]) => never = (
+    rest,
+    ...facts
+  ) =>
     owes(
       'retries',
       `${by} started ballot ${ballotName(begun.ballot)}${when(begun)}${rest}${why}`,
       trace,
-      ...marks(begun, fact),
+      ...marks(begun, ...facts),
     );
   const since = history.since(begun);
   const again = [...since.all('prepare', { by }), ...since.all('accept', { by })]
     .filter((each) => history.causeOf(each, 'timeout') && each.cause !== begun.cause)
     .reduce<Fact<Message> | undefined>((a, b) => (a && a.index > b.index ? a : b), undefined);
   const promise = history.all('promise').findLast((each) => isAbove(each, begun));
-  if (again && promise && again.index > promise.index)
+  if (again && promise && again.index > promise.index) {
+    const promisers = history.all('promise', { ballot: promise.ballot }).map((each) => each.by);
+    const isRejected = history.since(promise).last('got other', { by });
+    const advice = isRejected
+      ? 'Only a higher ballot can get past that.'
+      : `No acceptor told ${by} so, and only a higher ballot can get past that.`;
     failWith(
-      `, and still used it${when(again)}, although ${promise.by} had promised ${ballotName(promise.ballot)}. Only a higher ballot can get past that promise.`,
+      `, and still used it${when(again)}, although ${list([...new Set(promisers)].toSorted())} had promised ${ballotName(promise.ballot)}. ${advice}`,
+      promise,
       again,
     );
+  }
   const out = since.last('timeout', { by });
   if (again && again.cause === out?.index)
     failWith(

@@ -71,6 +71,8 @@ export class ElectionMonitor extends ObservedServer {
   readonly #timer: TimerRules;
   /** The term of the server's last message, or else its first term. */
   #shownTerm: number;
+  /** Whether the server did nothing when it heard of its term, so that it may only join that term later. */
+  #hasIgnoredItsTerm = false;
 
   constructor(setting: MonitorSetting, timeoutMs: Range) {
     const { id, trace } = setting;
@@ -115,7 +117,9 @@ export class ElectionMonitor extends ObservedServer {
     const before = { term: this.term, role: this.role };
     const heardTerm = got ? senderTerm(got.message) : 0;
     const termsAhead = heardTerm - this.term;
-    let mayRestartTimer = this.role === 'leader' || this.isTermUnsure || termsAhead > 0;
+    const mayJoin = termsAhead > 0 || (heardTerm > this.#shownTerm && this.#hasIgnoredItsTerm);
+    if (mayJoin) this.#hasIgnoredItsTerm = did.length === 0 && sent.length === 0;
+    let mayRestartTimer = this.role === 'leader' || this.isTermUnsure || mayJoin;
     const hadVoted = this.votes.has(heardTerm) || heardTerm <= this.#voter.maybeVotedTerm;
 
     const timer = [trigger, ...did].findLast(isElectionTimer);

@@ -333,7 +333,7 @@ export class Walker<P extends Process<never>, T extends Task> {
         hangs(
           this.#world,
           operation.by,
-          `${named(operation)} never sent '${type}' to ${id}. Any replica can be down, so it has to try all of them.`,
+          `${named(operation)} didn't send '${type}' to ${id} in time. Any replica can be down, so it has to try all of them.`,
         );
       }
       const got = arrivals.find(({ cause }) => cause === sent.index);

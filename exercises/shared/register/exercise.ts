@@ -60,10 +60,10 @@ export function beginOperation(run: RegisterRun, id: ProcessId, request: Registe
   run.call(id, request.op, (client) => exercise.begin(client, withKey(run, request), quorum));
 }
 
-export const TRY_ALL_HINT = 'Any replica can be down, so a client has to try all of them.';
 /** The time that an answer may take because of a slow disk. */
 export const DISK_MS = 50;
 /** The longest time that a client may wait for some replicas before it asks the others. */
 export const SILENCE_MS = 100;
+export const TRY_ALL_HINT = `Any replica can be down, so a client has to try all of them after ${SILENCE_MS} ms of silence.`;
 /** Long enough for every message to arrive. */
 export const SOON_MS = 1_000;

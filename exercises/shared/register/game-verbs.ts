@@ -117,7 +117,7 @@ function playFetchPhase(
     const sent = () => sentSince(run, operation.since, who, to);
     const fetch = () => sent().find(({ type }) => type === 'fetch');
     if (!waitUntil(run, () => fetch() !== undefined, SILENCE_MS)) {
-      if (sent().length === 0) hangs(run, who, `${who} never asked ${to}. ${TRY_ALL_HINT}`);
+      if (sent().length === 0) hangs(run, who, `${who} didn't ask ${to}. ${TRY_ALL_HINT}`);
       fails(run, who, `${who} sent ${to} a value without asking for its version first.`);
     }
     const message = deliverRequest(run, who, to, fetch()!);
@@ -175,7 +175,7 @@ function playStorePhase(run: GameRun, { who, answers }: PlayedRow): void {
       const why = sentSince(run, since, who).some(isStore)
         ? ` to ${to}. ${TRY_ALL_HINT}`
         : `, although ${list([...replies.keys()])} had replied in time. That's enough.`;
-      hangs(run, who, `${who} never sent ${show(value)}${why}`);
+      hangs(run, who, `${who} didn't send ${show(value)}${why}`);
     }
     // A read needn't write back what a replica has already.
     if (store === undefined) run.context.hasDeviated = true;
