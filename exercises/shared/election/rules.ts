@@ -11,26 +11,24 @@ import type { ElectionMessage } from './protocol.ts';
 /** One call of a server's handler, with its effects. */
 export type ElectionStep = Step<ElectionMessage>;
 
-/** Ends the check with a sentence that follows the server's name. Returns if the guarantee doesn't judge that obligation. */
-type Report = (
-  obligation: ElectionObligation | LessonRule,
-  what: string,
-  ...marks: readonly (TraceEvent | undefined)[]
-) => void;
-
 /** What a monitor hands to its rules. */
 export interface ElectionRuleScope {
   readonly server: ObservedServer;
   readonly peers: readonly ProcessId[];
   readonly trace: Trace;
-  readonly report: Report;
+  /** Ends the check with a sentence that follows the server's name. Returns if the guarantee doesn't judge that obligation. */
+  report(
+    obligation: ElectionObligation | LessonRule,
+    what: string,
+    ...marks: readonly (TraceEvent | undefined)[]
+  ): void;
 }
 
 export abstract class ElectionRules {
   protected readonly server: ObservedServer;
   protected readonly peers: readonly ProcessId[];
   protected readonly trace: Trace;
-  protected readonly report: Report;
+  protected readonly report: ElectionRuleScope['report'];
 
   constructor({ server, peers, trace, report }: ElectionRuleScope) {
     this.server = server;

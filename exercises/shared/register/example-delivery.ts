@@ -5,13 +5,22 @@ import { waitUntil } from '../../../harness/teaching/scripted/wait.ts';
 import type { ProcessId } from '../../../harness/engine/simulator/process.ts';
 import { lastOf } from '../client-operations.ts';
 import type { ExampleRun } from './example-state.ts';
-import { DISK_MS, isRequest, type RegisterMessage, SILENCE_MS } from './exercise.ts';
+import {
+  DISK_MS,
+  isRequest,
+  type RegisterMessage,
+  type RegisterRun,
+  SILENCE_MS,
+} from './exercise.ts';
+
+/** To deliver messages, a run needn't be able to wait for a client's timers. */
+type DeliveringRun = RegisterRun<ExampleRun['context']>;
 
 type Filter = (message: RegisterMessage) => boolean;
 
 /** These replicas get a client's new messages, and their replies arrive. Returns the replicas that got any. */
 export function exchange(
-  run: ExampleRun,
+  run: DeliveringRun,
   client: ProcessId,
   replicas: readonly ProcessId[],
   only?: Filter,
@@ -50,7 +59,7 @@ const MAX_ROUND_TRIPS = 10;
 
 /** Delivers the replies of these replicas, once each has had time to send one. @throws Broken if one stays silent */
 export function deliverReplies(
-  run: ExampleRun,
+  run: DeliveringRun,
   client: ProcessId,
   replicas: readonly ProcessId[],
 ): void {
@@ -70,7 +79,7 @@ export function deliverReplies(
 
 /** Delivers the new messages on a link. Returns whether there were any. */
 export function deliverNew(
-  run: ExampleRun,
+  run: DeliveringRun,
   from: ProcessId,
   to: ProcessId,
   only?: Filter,
@@ -88,7 +97,7 @@ export function deliverNew(
 
 /** The first held message on a link that hasn't arrived, and doesn't belong to an earlier operation. */
 export function nextMessage(
-  run: ExampleRun,
+  run: DeliveringRun,
   from: ProcessId,
   to: ProcessId,
   only: Filter = () => true,
@@ -98,7 +107,7 @@ export function nextMessage(
 }
 
 /** If the variant repeats replies, a client's old ones arrive again. The network drops each after two such calls. */
-export function repeatOldReplies(run: ExampleRun, client: ProcessId): void {
+export function repeatOldReplies(run: DeliveringRun, client: ProcessId): void {
   const { repeatsReplies, oldMessages, repeatedReplies } = run.context;
   if (!repeatsReplies) return;
   for (const from of run.ids) {

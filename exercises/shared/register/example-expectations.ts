@@ -69,7 +69,7 @@ export function failUnsentValue(
   const value = show(lastOf(run.trace, client)?.value);
   const sentence =
     storeTargetsOf(run, client).length > 0
-      ? `${client} didn't send ${value} to ${list(missing)}. ${TRY_ALL_HINT}`
+      ? `${client} didn't send ${value} to ${list(missing)} in time. ${TRY_ALL_HINT}`
       : `${client} never sent out ${value}, although ${list(repliersTo(run, client))} replied. That's enough.`;
   hangs(run, client, sentence);
 }

@@ -1,4 +1,6 @@
 // What an example of a replicated register keeps from row to row: the settings of its variant, and which messages are old.
+import type { Typed } from '../../../harness/teaching/scripted/protocol/history.ts';
+import type { Run } from '../../../harness/teaching/scripted/protocol/run.ts';
 import { type Values, valuesFor } from '../../../harness/teaching/scripted/values.ts';
 import { type Version, versionOf } from '../versions.ts';
 import type { RegisterContext, RegisterRun } from './exercise.ts';
@@ -17,7 +19,7 @@ export interface ExampleContext extends RegisterContext {
   readonly repeatedReplies: Set<unknown>;
 }
 
-export type ExampleRun = RegisterRun<ExampleContext>;
+export type ExampleRun = RegisterRun<ExampleContext> & Pick<Run<Typed>, 'until'>;
 
 export const VALUE_WORDS = ['old', 'new', 'newer'];
 export const VALUE_SETS = valuesFor(...VALUE_WORDS);

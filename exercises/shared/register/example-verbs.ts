@@ -144,7 +144,7 @@ function playFetchPhase(
     talkUntil(run, who, reached, isAsked, (message) => !isRequest(message));
     if (deliverNew(run, who, to, (message) => !isStore(message))) continue;
     const store = nextMessage(run, who, to);
-    if (store === undefined) hangs(run, who, `${who} didn't ask ${to}. ${TRY_ALL_HINT}`);
+    if (store === undefined) hangs(run, who, `${who} didn't ask ${to} in time. ${TRY_ALL_HINT}`);
     const sent = trace.all('send').findLast((each) => each.to === to && each.message === store);
     unexpected(`${who} sent ${to} a value without asking for its version first.`, trace, sent);
   }

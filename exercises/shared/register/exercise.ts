@@ -1,6 +1,4 @@
 // What the tables of a replicated register, as in exercises 02 and 03, need to know about their exercise.
-import type { Typed } from '../../../harness/teaching/scripted/protocol/history.ts';
-import type { Run } from '../../../harness/teaching/scripted/protocol/run.ts';
 import type { ClientOperation } from '../../../harness/teaching/scripted/client-notes.ts';
 import type { Process, ProcessId } from '../../../harness/engine/simulator/process.ts';
 import type { Simulation } from '../../../harness/engine/simulator/simulation.ts';
@@ -35,11 +33,10 @@ export interface RegisterContext {
 }
 
 /** The part of a protocol's `Run` that the verbs use. It's the same for the messages of any exercise. */
-export type RegisterRun<Context = RegisterContext> = Simulation &
-  Pick<Run<Typed>, 'until'> & {
-    readonly context: Context;
-    settle(): unknown;
-  };
+export type RegisterRun<Context = RegisterContext> = Simulation & {
+  readonly context: Context;
+  settle(): unknown;
+};
 
 /** `fetch`, `fetched`, `store`, `stored`, or a type that the attempt has added. */
 export type RegisterMessage = Copy & { readonly type: string };
@@ -60,10 +57,10 @@ export function beginOperation(run: RegisterRun, id: ProcessId, request: Registe
   run.call(id, request.op, (client) => exercise.begin(client, withKey(run, request), quorum));
 }
 
+export const TRY_ALL_HINT = 'Any replica can be down, so a client has to try all of them.';
 /** The time that an answer may take because of a slow disk. */
 export const DISK_MS = 50;
 /** The longest time that a client may wait for some replicas before it asks the others. */
 export const SILENCE_MS = 100;
-export const TRY_ALL_HINT = `Any replica can be down, so a client has to try all of them after ${SILENCE_MS} ms of silence.`;
 /** Long enough for every message to arrive. */
 export const SOON_MS = 1_000;

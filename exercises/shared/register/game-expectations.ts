@@ -57,7 +57,7 @@ function failStillWaiting(run: GameRun, observed: ClientOperation, drawn: DrawnO
   const skipped = answerers.filter((to) => !sentSince(run, drawn.since, by, to).some(isStore));
   const why =
     drawn.hasStorePhase && skipped.length > 0
-      ? `because it didn't send the value to ${list(skipped)}. ${TRY_ALL_HINT}`
+      ? `because it didn't send the value to ${list(skipped)} in time. ${TRY_ALL_HINT}`
       : `although ${list(answerers)} replied. That's enough.`;
   hangs(run, by, `${named(observed)} is still waiting, ${why}`);
 }

@@ -117,7 +117,7 @@ function playFetchPhase(
     const sent = () => sentSince(run, operation.since, who, to);
     const fetch = () => sent().find(({ type }) => type === 'fetch');
     if (!waitUntil(run, () => fetch() !== undefined, SILENCE_MS)) {
-      if (sent().length === 0) hangs(run, who, `${who} didn't ask ${to}. ${TRY_ALL_HINT}`);
+      if (sent().length === 0) hangs(run, who, `${who} didn't ask ${to} in time. ${TRY_ALL_HINT}`);
       fails(run, who, `${who} sent ${to} a value without asking for its version first.`);
     }
     const message = deliverRequest(run, who, to, fetch()!);
@@ -173,7 +173,7 @@ function playStorePhase(run: GameRun, { who, answers }: PlayedRow): void {
     const store = findStore();
     if (store === undefined && op === 'write') {
       const why = sentSince(run, since, who).some(isStore)
-        ? ` to ${to}. ${TRY_ALL_HINT}`
+        ? ` to ${to} in time. ${TRY_ALL_HINT}`
         : `, although ${list([...replies.keys()])} had replied in time. That's enough.`;
       hangs(run, who, `${who} didn't send ${show(value)}${why}`);
     }

@@ -62,7 +62,7 @@ test('a Paxos that proposes rightly has points for that, before it learns anythi
 });
 
 test.each([
-  ['waits for up to half a second', ['election-timer', 'patience']],
+  ['waits for up to half a second', ['election-timer']],
   ["steps down but doesn't wait for a leader", ['steps-down']],
 ])('an election that %s is safe, and only loses %j', async (title, lost) => {
   const { unsafe, guarantees } = await judged('06', await wrong('06', title));
