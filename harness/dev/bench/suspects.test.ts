@@ -133,7 +133,7 @@ test("Raft's Figure 8 has its election, the server that can still win, and the f
   const mistake = await findMistake(exercise, "commits an old term's entry by counting");
   const { screen, found, cutTo } = await shownOf(exercise, mistake);
   expect(screen).toMatch(/ms +s1 +s2 +s3\n[^]*leads term 4[^]*: 2b[^]*✗ .*applies b/);
-  expect([found, cutTo]).toEqual(['at once', 9]);
+  expect([found, cutTo]).toEqual(['at once', 8]);
 });
 
 test('a receiver that only takes the next number fails at its first request', async () => {

@@ -9,7 +9,7 @@ import type { Run } from './run.ts';
 export type Sent = readonly Pick<Stamp, 'index'>[];
 
 /** What a row wants from a talk. */
-export interface Talk {
+interface TalkPlan {
   /** Whether the row's goal is reached, or no longer matters. */
   readonly isOver: () => unknown;
   /**
@@ -33,7 +33,7 @@ const MIN_IDLE_ROUNDS = 20;
 export function talk(
   run: Pick<Run<Typed>, 'nowMs' | 'trace' | 'until'>,
   who: ProcessId,
-  { isOver, playRound, patienceMs }: Talk,
+  { isOver, playRound, patienceMs }: TalkPlan,
 ): boolean {
   const reached = new Set<string>();
   let endMs = run.nowMs + patienceMs;
