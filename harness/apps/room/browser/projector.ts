@@ -5,11 +5,8 @@ import type { Overview, Projected } from '../overview.ts';
 import { offerBlanking } from './blanking.ts';
 import { listenToClicker } from './clicker.ts';
 import { follow, followProjection } from './follow.ts';
-import { RoomStage } from './stage.ts';
+import { PAGE_SIZE, RoomStage } from './stage.ts';
 import { mayLead, steer, type SteeringView } from './steering.ts';
-
-/** The screen, in px, for which the kata's pages are laid out. A larger one magnifies them for the last row. */
-const PAGE_SIZE = { width: 1280, height: 720 };
 
 const blanking = offerBlanking();
 const onKey = listenToClicker((command) => {

@@ -59,7 +59,7 @@ export class RoomStage {
     host.append(this.#own);
     if (options.mirrorsGames)
       new ResizeObserver(() =>
-        host.style.setProperty('--page-scale', String(host.clientWidth / MIRROR_WIDTH)),
+        host.style.setProperty('--page-scale', String(host.clientWidth / PAGE_SIZE.width)),
       ).observe(host);
     // The slides load before they're needed, because the room may be down by then.
     this.#deck = this.#addFrame('deck', '/index.html?room');
@@ -216,8 +216,8 @@ function fileOf(path: string): string {
   return path.replace(/#.*/, '');
 }
 
-/** A mirrored game is laid out at this width in px, as on the projector, and then shrunk to fit. */
-const MIRROR_WIDTH = 1280;
+/** The screen, in px, for which the kata's pages are laid out. A larger projector magnifies them, and a mirror shrinks them. */
+export const PAGE_SIZE = { width: 1280, height: 720 };
 /** The projector opens a game first, because the class would wait longer if both windows loaded it at once. */
 const MIRROR_DELAY_MS = 1_000;
 const APART = "Here the class only sees what you type. Click and scroll in the projector's window.";
