@@ -37,8 +37,7 @@ export class LiveServer extends Server {
   protected override note(text: string, about?: unknown): void {
     const leads = Number(Object(about).leads ?? /^leads\b\D*(\d+(?:\.\d+)?)/.exec(text)?.[1]);
     if (Number.isNaN(leads)) return;
-    // The screen takes a gap between whole numbers for elections without a winner, but ballots skip numbers anyway.
-    super.note(text, { leads: /\bterm\b/.test(text) ? leads : leads + 0.5 });
+    super.note(text, { leads, skipsNumbers: !/\bterm\b/.test(text) });
   }
 
   #passOn(): void {

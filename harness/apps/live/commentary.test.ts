@@ -43,3 +43,16 @@ test.each([
   commentary.happened({ kind: 'send', process: 's1', at: 2 });
   expect(commentary.score()[1]).toBe(losses);
 });
+
+test.each([
+  [{}, 's1 leads 4. 2 elections had no winner.'],
+  [{ skipsNumbers: true }, 's1 leads 4.'],
+])('a gap between terms means failed elections, but not one between ballots: %o', (more, line) => {
+  const said: string[] = [];
+  const commentary = new Commentary(['s1'], (_, text) => said.push(text));
+  for (const leads of [1, 4]) {
+    const data = { text: `leads ${leads}`, about: { leads, ...more } };
+    commentary.happened({ kind: 'note', process: 's1', at: leads, data });
+  }
+  expect(said.at(-1)).toBe(line);
+});

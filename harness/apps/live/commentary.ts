@@ -35,6 +35,16 @@ interface ParticipantState {
   doneBefore: number;
 }
 
+/** What a process may add to a note. */
+interface NoteDetails {
+  /** The term or ballot that it has won. */
+  readonly leads?: number;
+  /** Whether a gap between two such numbers is normal, as between ballots. Between terms, it means a failed election. */
+  readonly skipsNumbers?: boolean;
+  /** What's wrong with the answer that a client has got. */
+  readonly wrong?: string;
+}
+
 /** Turns the events of a cluster into sentences and a scoreboard. */
 export class Commentary {
   /** The requests made with curl. */
@@ -244,7 +254,7 @@ export class Commentary {
     };
     const happened = { kind: 'note', process: id, text, about };
     const ending = endingIn(happened);
-    const { leads, wrong } = (about ?? {}) as { readonly leads?: number; readonly wrong?: string };
+    const { leads, skipsNumbers = !Number.isInteger(leads), wrong } = (about ?? {}) as NoteDetails;
     if (wrong !== undefined) return this.#say(event.at, `Wrong answer: ${wrong}`, 'bad');
     const begun = beginningIn(happened);
     if (begun !== undefined) {
@@ -266,7 +276,7 @@ export class Commentary {
     const before = this.#leader?.number ?? 0;
     const isNew = leads > before;
     const gap = this.#lostAt === undefined || !isNew ? '' : ` after ${ms(event.at - this.#lostAt)}`;
-    const failed = Number.isInteger(leads) && isNew && before > 0 ? leads - before - 1 : 0;
+    const failed = !skipsNumbers && isNew && before > 0 ? leads - before - 1 : 0;
     const why =
       failed === 0
         ? ''
