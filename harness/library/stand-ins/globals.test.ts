@@ -1,7 +1,7 @@
 /** Other code can't tell that the library is there. */
 import { execFileSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { runInProcess } from '../in-process.ts';
 
 /** The differences that remain, each with its reason. */
@@ -46,4 +46,17 @@ test('a test runner prints and compares promises as usual after fuzz', async () 
   expect({ tail: Promise.resolve() }).toEqual({ tail: Promise.resolve() });
   expect({ tail: older }).toEqual({ tail: older.then() });
   expect(Promise.resolve()).toMatchInlineSnapshot(`Promise {}`);
+}, 60_000);
+
+test("vitest's mock of Date neither reaches a process, nor leaves anything behind", async () => {
+  onTestFinished(() => void vi.useRealTimers());
+  const years = new Set<number>();
+  const readYear = () => runInProcess(() => years.add(new Date().getUTCFullYear()));
+  vi.setSystemTime('1999-06-01');
+  await readYear();
+  expect(new Date().getUTCFullYear()).toBe(1999);
+  vi.useRealTimers();
+  expect(new Date().constructor).toBe(Date);
+  await readYear();
+  expect([...years]).toEqual([2024]);
 }, 60_000);

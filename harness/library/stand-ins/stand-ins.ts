@@ -17,6 +17,7 @@ import type { Machine } from '../../engine/simulator/machine.ts';
 import { running } from '../../engine/simulator/running.ts';
 import { handlerResults } from '../../engine/simulator/thenable.ts';
 import { CODECS, codecStream, zlibStandIns } from './compression.ts';
+import { suspendMockedDate } from './mocked-date.ts';
 import { callbackReaders, promiseReaders } from './files.ts';
 import { outputWriters, writeToStream } from './output.ts';
 import { subtle } from './subtle.ts';
@@ -30,9 +31,13 @@ import { passwordHashes } from './password-hashes.ts';
 export function standIn(): () => void {
   if ('clock' in setTimeout)
     refuse('fuzz has virtual time of its own, so call vi.useRealTimers() first.');
+  const resumeMock = suspendMockedDate();
   isOn = true;
   ticks.length = 0;
-  return () => (isOn = false);
+  return () => {
+    isOn = false;
+    resumeMock();
+  };
 }
 
 /** Switches the stand-ins on for one callback. The returned function undoes that, and discards the callback's ticks. */
