@@ -1,3 +1,4 @@
+import net from 'node:net';
 import { expect, test } from 'vitest';
 import { expectShown } from '../dev/checks/shown-output.ts';
 import type { Makers } from '../engine/system/system.ts';
@@ -271,4 +272,36 @@ test('a timer of a loop no longer names the call that began the loop', async () 
     invariant: ({ a }) => a.ticks < 3,
   });
   expect(screen.match(/set by go/g)).toHaveLength(1);
+});
+
+test('a reconnect is shown, although much healthy traffic competes for the room', async () => {
+  class Echo extends Service {
+    override start(): void {
+      net.createServer((socket) => socket.on('error', () => {}).pipe(socket)).listen(7);
+    }
+  }
+  class Client extends Service {
+    connections = 0;
+    heard = new Set<string>();
+    override start(): void {
+      const socket = net.connect(7, 'echo').on('error', () => {});
+      socket.on('close', () => setTimeout(() => this.start(), 100));
+      socket.once('connect', async () => {
+        if (this.connections++ === 0) return;
+        for (const letter of 'abcdefghijklmnopqrstuvwxyz')
+          await sleep(50).then(() => socket.write(`${letter}\n`));
+      });
+      socket.on('data', (letter) => this.heard.add(`${letter}`));
+    }
+  }
+  const faults = [{ kind: 'crash', process: 'echo', atMs: 100, downMs: 1 }];
+  const screen = await screenOf(
+    {
+      processes: { echo: Echo, client: Client },
+      faults: ['crash'],
+      invariant: ({ client }) => client.heard.size < 26,
+    },
+    { replay: { seed: 1, isStorm: false, durationMs: 6000, calls: [], faults } },
+  );
+  expect(screen).toMatch(/echo restarts .*client→echo connect #2 ⇒ connected .*events left out/);
 });

@@ -1,4 +1,4 @@
-// Points out an exhausted pool and a transaction that's left open, whose rows would look like routine otherwise.
+// Points out an exhausted pool, a transaction that's left open and a reconnect, whose rows would look like routine otherwise.
 import type { Trace, TraceEvent } from '../../engine/simulator/trace.ts';
 import { envelopeOf, requestOf } from './exchanges.ts';
 import type { TimelineRow } from './rows.ts';
@@ -23,8 +23,9 @@ export function withConnectionClues(
   const clues: readonly string[] = lastNested ?? leftOpen.slice(0, 1);
   const suspect = lastNested && connections.get(lastNested[0]);
   const poolWait = rows.findLast(({ text }) => text.includes('waits for its pool:'));
+  const reconnects = findReconnects(rows);
   return rows.map((row) => {
-    if (row === poolWait) return { ...row, kind: 'clue' };
+    if (row === poolWait || reconnects.has(row)) return { ...row, kind: 'clue' };
     const request = requestOf(row.event) ?? '';
     const isStatement = envelopeOf(row.event).$request && row.who !== row.event.process;
     if (!isStatement || !connections.has(request)) return row;
@@ -36,6 +37,22 @@ export function withConnectionClues(
     else if (suspect && kind === 'message' && connections.get(request) !== suspect) kind = 'detail';
     return { ...row, text, kind };
   });
+}
+
+/** For each client and server, the last handshake that replaces a connection after something has gone wrong. */
+function findReconnects(rows: readonly TimelineRow[]): ReadonlySet<TimelineRow> {
+  const opened = new Set<string>();
+  const latest = new Map<string, TimelineRow>();
+  let hasGoneWrong = false;
+  for (const row of rows) {
+    const { kind, who, event, answer } = row;
+    hasGoneWrong ||= kind === 'fault' || kind === 'mishap';
+    if (answer !== 'connected') continue;
+    const connection = `${who} ${envelopeOf(event).type}`;
+    if (hasGoneWrong && opened.has(connection)) latest.set(who, row);
+    opened.add(connection);
+  }
+  return new Set(latest.values());
 }
 
 /**
