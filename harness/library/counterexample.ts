@@ -6,7 +6,7 @@ import { pictureOf } from '../engine/search/describe-failure.ts';
 import { randomRuns } from '../engine/system/random-runs.ts';
 import type { FoundFailure } from '../engine/search/random-search.ts';
 import { scheduleOf } from '../engine/search/schedule.ts';
-import type { AnySystem } from '../engine/system/system.ts';
+import { type AnySystem, methodsOf } from '../engine/system/system.ts';
 import type { Operation } from '../engine/linearizability/history.ts';
 import { TurnLists } from '../engine/adversary/turn-runs.ts';
 import { count } from '../engine/simulator/show.ts';
@@ -72,7 +72,7 @@ export function reportCounterexample(
 /** Suggests an option that would accept this failure, in case the test demands more than its author meant. */
 function adviceFor(
   system: AnySystem,
-  { values, history }: Counterexample,
+  { values, history, failure }: Counterexample,
   run: KeptRun,
 ): readonly string[] {
   const advice: string[] = [];
@@ -80,6 +80,12 @@ function adviceFor(
     rejectedAt !== undefined && !isBug(error) && !allowsRejection(system, error);
   if (history.some(couldBeAllowed))
     advice.push('If a call may fail like this, allow it with mayReject.');
+  // A run that broke an invariant may have been shrunk to fewer calls, and reaches `eventually` once the bug is fixed.
+  const listed = methodsOf(system).flatMap(({ args }) => (Array.isArray(args) ? args : [])).length;
+  if (failure.how === 'stuck' && !run.turns && run.calls.length < listed)
+    advice.push(
+      `This run only makes ${run.calls.length} of the ${listed} calls. If eventually counts on all of them, let it count those in its second argument, the history.`,
+    );
   const [, faults = []] = values;
   const longestMs = Math.max(0, ...(faults as FaultPlan).map(lengthOf));
   if (run.isStorm && longestMs > run.durationMs / 20)

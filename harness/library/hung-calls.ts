@@ -70,13 +70,14 @@ export function describeWaitingCalls(
   history: readonly Operation[],
   origins: PromiseOrigins,
 ): readonly string[] {
-  return history
+  const sentences = history
     .filter(isWaiting)
     .slice(0, MAX_DESCRIBED_CALLS)
     .map(({ client, op, invokedAt }) => {
       const line = origins.findWaitingLine(invokedAt);
       return `In the end, ${client}.${op} still waits${line ? ` at ${line}` : ''}.`;
     });
+  return [...new Set(sentences)];
 }
 
 function faultsOf({ values }: PlayedRun): FaultPlan {

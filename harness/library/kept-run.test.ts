@@ -97,6 +97,14 @@ describe('a kept run of a sender', () => {
     );
   });
 
+  test('says that it lacks calls, if eventually fails', async () => {
+    const system = { ...sending(['put', 'put']), eventually: () => false };
+    const failureWith = (...sendAll: string[]) =>
+      failureText(fuzz({ ...system, calls: { a: { sendAll } } }, { replay }));
+    expect(await failureWith('tea', 'cake')).toContain('This run only makes 1 of the 2 calls.');
+    expect(await failureWith('tea')).not.toContain('only makes');
+  });
+
   test('warns if the test no longer lists its argument', async () => {
     await fuzz(sending(['put', 'put'], 'cake'), { replay });
     expect(log.mock.lastCall?.[0]).toContain("this replay calls a.sendAll('tea')");
