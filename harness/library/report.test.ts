@@ -281,27 +281,24 @@ test('a reconnect is shown, although much healthy traffic competes for the room'
     }
   }
   class Client extends Service {
-    connections = 0;
-    heard = new Set<string>();
+    #socket!: net.Socket;
     override start(): void {
-      const socket = net.connect(7, 'echo').on('error', () => {});
-      socket.on('close', () => setTimeout(() => this.start(), 100));
-      socket.once('connect', async () => {
-        if (this.connections++ === 0) return;
-        for (const letter of 'abcdefghijklmnopqrstuvwxyz')
-          await sleep(50).then(() => socket.write(`${letter}\n`));
-      });
-      socket.on('data', (letter) => this.heard.add(`${letter}`));
+      this.#socket = net.connect(7, 'echo').resume();
+      this.#socket.on('error', () => {}).on('close', () => setTimeout(() => this.start(), 100));
     }
+    say = (n: number) => void this.#socket.write(`${n}\n`);
   }
+  const numbers = [...Array(30).keys()];
+  const calls = numbers.map((n) => ({ id: 'a', method: 'say', argument: n, atMs: 500 + 50 * n }));
   const faults = [{ kind: 'crash', process: 'echo', atMs: 100, downMs: 1 }];
   const screen = await screenOf(
     {
-      processes: { echo: Echo, client: Client },
+      processes: { echo: Echo, a: Client },
+      calls: { a: { say: numbers } },
       faults: ['crash'],
-      invariant: ({ client }) => client.heard.size < 26,
+      eventually: () => false,
     },
-    { replay: { seed: 1, isStorm: false, durationMs: 6000, calls: [], faults } },
+    { replay: { seed: 1, isStorm: false, durationMs: 6000, calls, faults } },
   );
-  expect(screen).toMatch(/echo restarts .*client→echo connect #2 ⇒ connected .*events left out/);
+  expect(screen).toMatch(/echo restarts .*a→echo connect #2 ⇒ connected .*events left out/);
 });

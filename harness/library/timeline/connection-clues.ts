@@ -25,7 +25,8 @@ export function withConnectionClues(
   const poolWait = rows.findLast(({ text }) => text.includes('waits for its pool:'));
   const reconnects = findReconnects(rows);
   return rows.map((row) => {
-    if (row === poolWait || reconnects.has(row)) return { ...row, kind: 'clue' };
+    if (row === poolWait) return { ...row, kind: 'clue' };
+    if (reconnects.has(row) && row.kind === 'detail') return { ...row, kind: 'message' };
     const request = requestOf(row.event) ?? '';
     const isStatement = envelopeOf(row.event).$request && row.who !== row.event.process;
     if (!isStatement || !connections.has(request)) return row;
