@@ -91,6 +91,8 @@ interface Faults {
   readonly requests: readonly Request[];
   /** After the faults, p1 reaches no acceptor for so many of its attempts. */
   readonly outages: readonly { readonly ballots: number }[];
+  /** The acceptors that stop with the other proposers, as long as a majority is left. */
+  readonly stopped: readonly { readonly id: ProcessId }[];
 }
 
 /** A run that goes on without faults, and the proposers that have to learn a value in it. */
@@ -105,13 +107,15 @@ interface StableRun {
 
 /** P1 gets a client just before the faults end and the other proposers crash for good. */
 export function leftAlone(
-  { crashes, network, requests, outages }: Faults,
+  { crashes, network, requests, outages, stopped }: Faults,
   size: number,
 ): StableRun {
   const world = startCluster(size, [...crashes, ...network]);
   const others = requests.filter(({ proposer }) => proposer !== 'p1');
   playRequests(world, [...others, { atMs: CALM_MS - 10, proposer: 'p1', value: 'mine' }]);
   world.runFor(10).crash('p2').crash('p3');
+  const stopping = membersOf(world).filter((member) => stopped.some(({ id }) => id === member));
+  for (const id of stopping.slice(0, Math.ceil(size / 2) - 1)) world.crash(id);
   cover(aloneSituations, world);
   // Outages take long, and the size makes no difference to them.
   for (const { ballots } of outages) if (ballots > 1 && size === 3) cutOff(world, ballots);

@@ -38,7 +38,7 @@ export function inAnyRun(...rules: readonly Invariant[]) {
   return property({ ...anyRun, invariant: checkAndCover(paxos, ...names) });
 }
 
-/** After any faults and requests, the other proposers stop. Then p1 has to learn a value. */
+/** After any faults and requests, the other proposers stop, and so may a minority of the acceptors. Then p1 has to learn a value. */
 export const learnsWhenLeftAlone = property({
   generate: {
     crashes: faultPlans({
@@ -56,6 +56,7 @@ export const learnsWhenLeftAlone = property({
       { ballots: fc.constantFrom(1, 1, 1, 1, 12, 120) },
       ({ ballots }) => `p1 is cut off until it makes its attempt number ${ballots}`,
     ),
+    stopped: listOf(2, { id: fc.constantFrom(...acceptors) }, ({ id }) => `${id} stops for good`),
   },
   sizes: [3, 4, 5],
   run: leftAlone,

@@ -586,6 +586,15 @@ export default mistakes({
     lesson:
       'Messages get lost, and higher ballots interrupt yours. Nobody tells you, so you need a timer.',
   },
+  'only asks the first majority when it tries again': {
+    edit: [
+      "this.broadcast({ type: 'prepare', ballot: this.ballot });",
+      "const asked = this.ballot.round > 1 ? majority(this.everyone.length) : this.everyone.length;\n    for (const to of this.everyone.slice(0, asked)) this.send(to, { type: 'prepare', ballot: this.ballot });",
+    ],
+    breaks: 'alone',
+    lesson:
+      'One of those acceptors may be down for good, and then no attempt gets a majority. So ask all of them each time.',
+  },
   'tries again in the same ballot': {
     edit: [
       'this.ballot = nextBallot(this.ballot, this.id);',
