@@ -16,6 +16,8 @@ export interface CounterexampleOptions extends SearchOptions {
   readonly seed?: number | undefined;
   /** The most random walks of each kind that an example plays. Default: all. */
   readonly maxWalks?: number | undefined;
+  /** Leaves out the very long runs of a protocol's `longLife`. */
+  readonly skipsLongLives?: boolean | undefined;
   /** Returns the counterexample's trace, too. It can be ten thousand entries long. */
   readonly trace?: boolean | undefined;
   /** Only this invariant ends a run. */
@@ -46,11 +48,12 @@ export function findCounterexample(
   const remembers = options.trace === true;
   const traces: Trace[] | undefined = remembers ? [] : undefined;
   const remembersOnly = { from: 0, to: DRAWN_ENTRIES };
-  const { onlyInvariant, maxWalks } = options;
+  const { onlyInvariant, maxWalks, skipsLongLives } = options;
   const skipsStory = options.shrinks === false;
   const settings = {
     walkSeed: seed,
     maxWalks,
+    skipsLongLives,
     onlyInvariant,
     skipsStory,
     traces,

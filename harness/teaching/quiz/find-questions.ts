@@ -179,6 +179,8 @@ function harmOf(
       seed,
       quick: true,
       maxWalks: 2,
+      // They'd be too long for a question, and take seconds if a change keeps the processes talking.
+      skipsLongLives: true,
       onFailure: (found: FailingRun) => (run = found),
     };
     const { verdict } = judge({ ...guarantee, proof: undefined }, options);

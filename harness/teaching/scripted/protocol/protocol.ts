@@ -179,6 +179,7 @@ export class Protocol<M extends Typed, Name extends string, S = unknown, C = unk
    */
   longLife(id: ProcessId, life: readonly AnyRow[], afterwards: readonly AnyRow[]): () => void {
     return () => {
+      if (settings.skipsLongLives) return;
       const [size = 1] = this.#definition.sizes;
       const restart = crashRow(id, RESTART);
       const run = this.start({
