@@ -33,6 +33,7 @@ export function checkCapRow(table: string, mode: Mode): void {
     if (drawn[i] !== right)
       refuseCell(drawn[i] ?? '·', `In mode ${mode}, '${columns[i]}' has to be '${right}'.`);
   }
+  // No slip: this line is for a table that somebody has changed, and ours is right.
   if (drawn.slice(REQUEST_COLUMNS).join() === 'yes,yes')
     refuseCell('yes', `In mode ${mode}, the run is available, so it can't be linearizable.`);
   const { trace, run } = playRequests(

@@ -72,7 +72,8 @@ export async function vacuityOf(
     const outcome = siteUsage.during(() =>
       usage.during(guarantee.id, () => judge(guarantee, { shrinks: false, runs })),
     );
-    slips.push(...slipsOf(exercise, [outcome]));
+    const relevant = (outcome.slips ?? []).filter((it) => usage.isSolution || !it.isAboutAttempt);
+    slips.push(...slipsOf(exercise, [{ ...outcome, slips: relevant }]));
     return outcome;
   };
   const counts =

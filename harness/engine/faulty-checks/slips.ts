@@ -17,6 +17,8 @@ export interface Slip {
    * `slips: fail`.
    */
   readonly isTolerated?: boolean | undefined;
+  /** Whether it says what a search has left untested of the code that was judged. That only matters for a solution. */
+  readonly isAboutAttempt?: boolean | undefined;
 }
 
 /** Ends a check that has a slip. Its verdict is *error*. */

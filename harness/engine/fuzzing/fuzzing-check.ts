@@ -67,6 +67,7 @@ export function makeFuzzingCheck(
           sentence,
           quotes: [],
           isTolerated: true,
+          isAboutAttempt: true,
         })),
       ],
       run: (values) =>
