@@ -1023,7 +1023,10 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
       await tab.getByRole('button', { name: `Blank class: ${title}` }).click();
       await tab.waitForURL(new RegExp(`#${number}/build`));
       await tab.reload();
-      await tab.locator('#task').getByText('Begin with').waitFor();
+      await tab
+        .locator('#task')
+        .getByText(/^Begin with/)
+        .waitFor();
       await tab.locator('#board[aria-busy=false]').waitFor();
       const first = await tab.locator('#topic code').innerText();
       await tab.waitForFunction(`String(getSelection()).includes('${first}')`);
@@ -1038,7 +1041,10 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
   test('a later exercise offers its blank class as soon as it is green', async () => {
     const tab = await openCode('16', solutionOf(findExercise('16')));
     await tab.getByRole('button', { name: 'Blank class: Two-phase commit' }).click();
-    await tab.locator('#task').getByText('Begin with').waitFor();
+    await tab
+      .locator('#task')
+      .getByText(/^Begin with/)
+      .waitFor();
   });
 
   test('a green election is carried into the log, and that log into the store', async () => {
