@@ -92,7 +92,7 @@ interface Faults {
   /** After the faults, p1 reaches no acceptor for so many of its attempts. */
   readonly outages: readonly { readonly ballots: number }[];
   /** The acceptors that stop with the other proposers, as long as a majority is left. */
-  readonly stopped: readonly { readonly id: ProcessId }[];
+  readonly stopped?: readonly { readonly id: ProcessId }[];
 }
 
 /** A run that goes on without faults, and the proposers that have to learn a value in it. */
@@ -107,7 +107,7 @@ interface StableRun {
 
 /** P1 gets a client just before the faults end and the other proposers crash for good. */
 export function leftAlone(
-  { crashes, network, requests, outages, stopped }: Faults,
+  { crashes, network, requests, outages, stopped = [] }: Faults,
   size: number,
 ): StableRun {
   const world = startCluster(size, [...crashes, ...network]);
