@@ -55,7 +55,7 @@ function timeChange(nth: number): string {
     if (bench.ariaBusy !== 'true') throw new Error('The change started no run.');
     while (bench.ariaBusy === 'true') await new Promise(requestAnimationFrame);
     await new Promise((painted) => setTimeout(painted));
-    const trouble = document.getElementById('lab-trouble').textContent;
+    const trouble = document.getElementById('lab-trouble').textContent.trim();
     if (trouble) throw new Error(trouble);
     return Math.round(performance.now() - began);
   })()`;
