@@ -3,7 +3,7 @@
 import { deliverEach, type ProcessId, roundTrip, same, says, talk } from '#harness';
 import { type Ballot, lowest, nextBallot } from '../single-value-paxos.ts';
 import { PATIENCE_MS, RIVAL } from './cluster.ts';
-import { attemptsOf, isAbove, learnedNoteOf, type PaxosHistory, type PaxosRun } from './state.ts';
+import { isAbove, learnedNoteOf, type PaxosHistory, type PaxosRun } from './state.ts';
 
 /** A proposer that has repeated a request so often counts as one that keeps its ballot until it's rejected. */
 const MAX_REPEATS = 3;
@@ -21,9 +21,14 @@ export function awaitNextBallot(
   by: ProcessId,
   old = currentBallot(run, by),
 ): boolean {
-  const isOver = () =>
-    !same(currentBallot(run, by), old) || !hasClient(run, by) || learnedNoteOf(by, run.history);
+  // Looking for the client is slow in a long run, so it's done once. After that, only a crash can take the client away.
+  const hadClient = hasClient(run, by);
   const news = run.history.since({ index: run.trace.length - 1 });
+  const isOver = () =>
+    !same(currentBallot(run, by), old) ||
+    !hadClient ||
+    news.last('crash', { by }) ||
+    learnedNoteOf(by, run.history);
   const repeats = () => countRepeats(run, by, news);
   run.until(() => isOver() || repeats() >= MAX_REPEATS, PATIENCE_MS, by);
   if (isOver()) return true;
@@ -53,7 +58,9 @@ function countRepeats({ history }: PaxosRun, by: ProcessId, news: PaxosHistory):
 
 /** All acceptors get the rival's prepare. Its ballot is just above the proposer's, so that the next one can get past it. */
 function overtake(run: PaxosRun, by: ProcessId, own: Ballot): void {
-  const close = nextBallot(attemptsOf(by, run.history).at(-2)?.ballot ?? lowest, RIVAL);
+  const asked = run.history.all('prepare', { by });
+  const previous = asked.findLast(({ ballot }) => !same(ballot, asked.at(-1)?.ballot));
+  const close = nextBallot(previous?.ballot ?? lowest, RIVAL);
   const ballot = isAbove({ ballot: close }, { ballot: own }) ? close : nextBallot(own, RIVAL);
   for (const id of run.history.members) {
     says(run, RIVAL, id, { type: 'prepare', ballot });
