@@ -58,6 +58,7 @@ function countRepeats({ history }: PaxosRun, by: ProcessId, news: PaxosHistory):
 
 /** All acceptors get the rival's prepare. Its ballot is just above the proposer's, so that the next one can get past it. */
 function overtake(run: PaxosRun, by: ProcessId, own: Ballot): void {
+  // This finds the proposer's ballot before its last one. `attemptsOf` would compare all ballots, which is slow in a long run.
   const asked = run.history.all('prepare', { by });
   const previous = asked.findLast(({ ballot }) => !same(ballot, asked.at(-1)?.ballot));
   const close = nextBallot(previous?.ballot ?? lowest, RIVAL);
