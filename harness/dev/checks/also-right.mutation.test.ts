@@ -1,20 +1,18 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { type Exercise, findExercise } from '../../workspace/exercises/catalog.ts';
-import { knownMistakes } from '../../workspace/exercises/known-mistakes.ts';
 import { rightAnswers } from '../../workspace/exercises/right-answers.ts';
 import { privateGuarantees } from '../../workspace/exercises/private-guarantees.ts';
 import { privatePartOf } from '../../workspace/exercises/private-tests.ts';
 import { gitKnows } from '../../base/git.js';
 import { RELEASES } from '../../compat/releases.ts';
 import { ROOT } from '../../workspace/system/paths.js';
-import { askedExercises, isAll, isAsked, ourExercises } from './asked.ts';
+import { askedExercises, isAll, isAsked } from './asked.ts';
 import { guaranteesOf, SMOKE } from './guarantees-of.ts';
 import { withBrowser } from './in-browser.ts';
 import { judgeOnce } from './judge-once.ts';
 import { isSample, sampleOf } from './sample.ts';
 import { isCore, isOurs, isProject } from '../../workspace/exercises/curriculum.ts';
-import { applyMistake } from '../../teaching/mutation-testing/mistakes.ts';
 import { reconcileOutcomes } from '../../teaching/marking/reconcile.ts';
 
 const others = (await Promise.all(askedExercises.map(alsoRight))).flat();
@@ -48,23 +46,6 @@ test.for(askedExercises.filter(privatePartOf))(
   },
 );
 
-// A design that the tests have learned to accept, such as one that retries in another way, mustn't hide a bug from them.
-describe.each(await withClassicMistakes())(
-  '%s, written so that it %s',
-  (_, _title, exercise, variants) => {
-    test.for(variants)('is still caught if it $title', async ({ code, breaks }) => {
-      const guarantees = await guaranteesOf(exercise, exercise.solution, code);
-      const likeliestFirst = guarantees.toSorted(
-        (a, b) => Number(b.id === breaks) - Number(a.id === breaks),
-      );
-      const isCaught = likeliestFirst.some(
-        (each) => judgeOnce(each, { shrinks: false }).verdict === 'violated',
-      );
-      expect(isCaught).toBe(true);
-    });
-  },
-);
-
 // People who look for a bug count things, which multiplies the states. 06 has to get deeper than the others to see
 // everything that it covers.
 describe.each(['06'].filter(isAsked))('%s, counting what it hears', async (number) => {
@@ -91,20 +72,6 @@ async function alsoRight(exercise: Exercise): Promise<readonly Other[]> {
   // An instructor who checks one exercise may have changed it on purpose.
   const all = [...judged, ...(isAll ? releasedSolution(exercise) : [])];
   return all.map(({ title, path, code }) => [exercise.id, title, exercise, path, code]);
-}
-
-/** Each answer whose title ends like `, as etcd does`, and its code with each classic mistake of its exercise. */
-async function withClassicMistakes() {
-  const all = [];
-  for (const exercise of ourExercises) {
-    const classics = (await knownMistakes(exercise)).filter(({ classic }) => classic);
-    for (const { title, code, edit } of await rightAnswers(exercise)) {
-      if (!edit || !/, as \w+ does$/.test(title)) continue;
-      const variants = classics.map((each) => ({ ...each, code: applyMistake(code, each) }));
-      all.push([exercise.id, title, exercise, variants] as const);
-    }
-  }
-  return all;
 }
 
 /** The last release's solution, if today's differs. It stands for finished attempts, which have to keep their points. */

@@ -1,0 +1,97 @@
+// The tests accept other designs than our solution, and each such tolerance is also a way out for a bug. So every known
+// mistake is put into every other right answer in which its edit fits, and has to be caught there, too.
+import { describe, expect, test } from 'vitest';
+import { applyMistake } from '../../teaching/mutation-testing/mistakes.ts';
+import type { Exercise } from '../../workspace/exercises/catalog.ts';
+import { loadData } from '../../workspace/exercises/data-in.ts';
+import { knownMistakes, type TitledMistake } from '../../workspace/exercises/known-mistakes.ts';
+import { graderFile } from '../../workspace/exercises/places.ts';
+import { type RightAnswer, rightAnswers } from '../../workspace/exercises/right-answers.ts';
+import { ourExercises } from './asked.ts';
+import { guaranteesOf } from './guarantees-of.ts';
+import { judgeOnce } from './judge-once.ts';
+import { isSample } from './sample.ts';
+
+/** An entry of an exercise's `grader/harmless.ts`: edits that are mistakes in our solution, but not in another design. */
+interface Harmless {
+  /** Words from the title of that right answer, or the name of its file. */
+  readonly design: string;
+  /** The titles of the known mistakes. */
+  readonly mistakes: readonly string[];
+  /** What makes up for them in that design. */
+  readonly because: string;
+}
+
+/** A right answer with a known mistake in it. */
+interface Mutant extends TitledMistake {
+  readonly code: string;
+  readonly isHarmless: boolean;
+}
+
+describe.each(ourExercises)('$id', async (exercise) => {
+  const [, ...answers] = await rightAnswers(exercise);
+  const mistakes = await knownMistakes(exercise);
+  const harmless =
+    (await loadData<readonly Harmless[]>(exercise, graderFile(exercise, 'harmless.ts'))) ?? [];
+  const designs = answers
+    .map((answer) => ({ ...answer, mutants: mutantsOf(answer, mistakes, harmless) }))
+    .filter(({ mutants }) => mutants.length > 0);
+
+  test('harmless.ts only names mistakes that fit into their design, and gives reasons', () => {
+    for (const { design, mistakes: titles, because } of harmless) {
+      const named = designs.filter(({ title }) => title.includes(design));
+      expect(named, `The right answers whose title has '${design}'`).toHaveLength(1);
+      expect(named[0]!.mutants.map(({ title }) => title)).toEqual(
+        expect.arrayContaining([...titles]),
+      );
+      expect(because).toMatch(/\w.*\.$/);
+    }
+  });
+
+  for (const [nth, { title, mutants }] of designs.entries()) {
+    test.for(isSample ? sampleFor(nth, mutants) : mutants)(`${title}: $title`, async (mutant) => {
+      const advice = mutant.isHarmless
+        ? 'harmless.ts calls this mistake harmless in this design, but the tests catch it'
+        : 'No test catches this mistake in this design. Add the check that is missing, or say in harmless.ts why it does no harm';
+      expect(await isCaught(exercise, mutant), advice).toBe(!mutant.isHarmless);
+    });
+  }
+});
+
+/** The answer with each of the mistakes whose edit fits into it. */
+function mutantsOf(
+  answer: RightAnswer,
+  mistakes: readonly TitledMistake[],
+  harmless: readonly Harmless[],
+): readonly Mutant[] {
+  const excused = harmless
+    .filter(({ design }) => answer.title.includes(design))
+    .flatMap((each) => each.mistakes);
+  return mistakes.flatMap((mistake) => {
+    try {
+      const code = applyMistake(answer.code, mistake);
+      return { ...mistake, code, isHarmless: excused.includes(mistake.title) };
+    } catch {
+      return [];
+    }
+  });
+}
+
+/** CI's sample for the `nth` design of an exercise: one mistake, if possible a classic one, and not the same for all. */
+function sampleFor(nth: number, mutants: readonly Mutant[]): readonly Mutant[] {
+  const harmful = mutants.filter(({ isHarmless }) => !isHarmless);
+  const classics = harmful.filter(({ classic }) => classic);
+  const choice = classics.length > 0 ? classics : harmful;
+  return choice.filter((_, place) => place === nth % choice.length);
+}
+
+/**
+ * Whether any guarantee is violated. The one that the mistake `breaks` in our solution is tried first. A harmless mutant
+ * is one more right answer, so it only gets the few runs that those get.
+ */
+async function isCaught(exercise: Exercise, { code, breaks, isHarmless }: Mutant) {
+  const guarantees = await guaranteesOf(exercise, exercise.solution, code);
+  return guarantees
+    .toSorted((a, b) => Number(b.id === breaks) - Number(a.id === breaks))
+    .some((each) => judgeOnce(each, { shrinks: false, quick: isHarmless }).verdict === 'violated');
+}
