@@ -1,9 +1,14 @@
 // For model checking Raft. Its small systems only have the timer 'election', because heartbeats would use up the budget of
 // timeouts. But a right server may leave a flush or a message to a short timer, and would then never get anywhere.
+// So the first search does such work at once, and a second one, the system's `deferredWork`, lets it be interrupted.
 import type { Process, ProcessId } from '../../../harness/engine/simulator/process.ts';
 import { type ElectionMessage, MAX_DELAY_MS } from './protocol.ts';
 
 type ServerClass = abstract new (...args: never[]) => Process<ElectionMessage>;
+
+/** Whether a timer is one to which a server has left some work, and not one of Raft's own two. */
+export const isDeferred = (timer: string, ms: number) =>
+  ms <= MAX_DELAY_MS && timer !== 'election' && timer !== 'heartbeat';
 
 /** Returns a subclass whose timers of at most `MAX_DELAY_MS` run out at the end of a step, as they may in any run. */
 export function withShortTimersAtOnce<Server extends new (...args: never[]) => Process<never>>(
@@ -14,8 +19,7 @@ export function withShortTimersAtOnce<Server extends new (...args: never[]) => P
 
     protected override setTimer(timer: string, ms: number): void {
       const others = this.shortTimers.filter((each) => each !== timer);
-      const isShort = ms <= MAX_DELAY_MS && timer !== 'election' && timer !== 'heartbeat';
-      this.shortTimers = isShort ? [...others, timer].toSorted() : others;
+      this.shortTimers = isDeferred(timer, ms) ? [...others, timer].toSorted() : others;
       super.setTimer(timer, ms);
     }
 

@@ -1,6 +1,6 @@
 // Encodes and decodes links that carry somebody's code and a run of it, such as `#chatgpt=2.…`. After the format's
 // number comes the `Link` as JSON, deflated and in base64url. No server gets to see that part of an address.
-import type { Failing } from '../../engine/search/search.ts';
+import type { Failing } from '../../engine/search/search-result.ts';
 import type { Route } from '../../engine/search/route.ts';
 
 export interface Link {

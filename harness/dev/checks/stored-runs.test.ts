@@ -1,7 +1,7 @@
 // Runs that people have stored keep their events, or say which step is impossible.
 import { createHash } from 'node:crypto';
 import { describe, expect, test } from 'vitest';
-import type { Failing } from '../../engine/search/search.ts';
+import type { Failing } from '../../engine/search/search-result.ts';
 import { keepIfStorable } from '../../teaching/guarantee/stored-run.ts';
 import { followRoute, type Route } from '../../engine/search/route.ts';
 import { findExercise } from '../../workspace/exercises/catalog.ts';

@@ -19,6 +19,7 @@ export function checkOptions(model: Exploration<never>): void {
 const OPTIONS: Readonly<Record<keyof Exploration, true>> = {
   loses: true, copies: true, crashes: true, timeouts: true, losses: true, mayCrash: true,
   processes: true, clients: true, calls: true, watch: true, about: true, formerFor: true, firstStates: true, deepEnough: true,
+  freeTimers: true, deferredWork: true,
 };
 
 /** All four budgets of a model, with 0 for those it leaves out. @throws RuleBroken if one is out of range */

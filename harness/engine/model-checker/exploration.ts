@@ -33,8 +33,22 @@ export interface Exploration<
   readonly mayCrash?: readonly ProcessId[];
   /** The data that a crash may take from a disk. Default: nothing, or all that isn't flushed. */
   readonly losses?: readonly DiskLoss[];
+  /** The timers that run out without using up `timeouts`. Default: none. */
+  readonly freeTimers?: TimerFilter;
+  /**
+   * For a system whose code may leave work to short timers. If it sets any that `isDeferred`, a guarantee searches the
+   * system a second time with those as its `freeTimers`, so that a message, a timeout or a crash can come first.
+   */
+  readonly deferredWork?: {
+    readonly isDeferred: TimerFilter;
+    /** The processes for the second search, if those of the first one do their deferred work at once. */
+    readonly processes?: Exploration<P>['processes'];
+  };
   readonly watch?: StateMonitor<Seen, Kind>;
 }
+
+/** Picks timers by their name, and by the time that they were set to. */
+export type TimerFilter = (timer: string, ms: number) => boolean;
 
 /** The number of faults and timeouts in one run. Default: 0. */
 export interface Budgets {

@@ -52,6 +52,8 @@ export interface ExploreOptions {
   readonly found?: (play: () => Pick<PathReplay, 'trace'>) => void;
   /** Gets the name of each timer that was set, and whether it could ever run out. Only if nothing was violated. */
   readonly onTimer?: (name: string, hasFired: boolean) => void;
+  /** Is called if the code has set a timer for the model's `deferredWork`. Only if nothing was violated. */
+  readonly onDeferredWork?: () => void;
   /** Gets the number of states once the search could stop, and may ask it to go on. `MAX_STATES` still ends it. */
   readonly goesOn?: (states: number) => boolean;
 }
@@ -145,9 +147,7 @@ class ModelChecker {
   readonly #next: Int32Array;
   readonly #limits: Required<Budgets>;
   readonly #firstStates: number;
-  readonly #found: ExploreOptions['found'];
-  readonly #onTimer: ExploreOptions['onTimer'];
-  readonly #goesOn: ExploreOptions['goesOn'];
+  readonly #options: ExploreOptions;
   readonly #keepsIgnored: boolean;
   #generated = 0;
   /** The combinations of local states that `watch.state` has accepted. Many states differ only in their messages. */
@@ -155,15 +155,10 @@ class ModelChecker {
   /** Whether the time is a part of each local state, which makes many more states. */
   readonly #readsClock: boolean;
 
-  constructor(
-    exploration: Exploration<never>,
-    { keepsIgnored = false, found, onTimer, goesOn }: ExploreOptions,
-    readsClock: boolean,
-  ) {
+  constructor(exploration: Exploration<never>, options: ExploreOptions, readsClock: boolean) {
+    const { keepsIgnored = false } = options;
     this.#exploration = exploration;
-    this.#found = found;
-    this.#onTimer = onTimer;
-    this.#goesOn = goesOn;
+    this.#options = options;
     this.#keepsIgnored = keepsIgnored;
     this.#limits = limitsOf(exploration);
     const { watch } = exploration as { watch?: StateMonitor<unknown> };
@@ -193,7 +188,11 @@ class ModelChecker {
       if (this.#steps.readsClock !== this.#readsClock) return undefined;
       if (answer.verdict === 'violated') return answer;
       checkPurity(this.#steps);
-      for (const [name, hasFired] of this.#transitions.timers()) this.#onTimer?.(name, hasFired);
+      for (const [name, hasFired] of this.#transitions.timers())
+        this.#options.onTimer?.(name, hasFired);
+      const { isDeferred } = this.#exploration.deferredWork ?? {};
+      if ([...this.#steps.timersSet].some((timer) => isDeferred?.(...timer)))
+        this.#options.onDeferredWork?.();
       return answer;
     } catch (error) {
       if (this.#steps.readsClock === this.#readsClock) throw error;
@@ -359,7 +358,7 @@ class ModelChecker {
     if (deepEnough !== undefined) {
       const { size } = this.#store;
       const hasRoom = size < MAX_STATES && this.#steps.runs < MAX_HANDLERS;
-      if (hasRoom && (steps < deepEnough || this.#goesOn?.(size))) return undefined;
+      if (hasRoom && (steps < deepEnough || this.#options.goesOn?.(size))) return undefined;
       if (steps >= deepEnough) return { verdict: 'holds', all: false, ...this.#covered() };
     }
     return { verdict: 'not decided', steps, field: this.#steps.mostVaried(), ...this.#covered() };
@@ -431,7 +430,7 @@ class ModelChecker {
       for (const transition of path) replay.apply(this.#transitions.all[transition] as Transition);
       return replay;
     };
-    this.#found?.(play);
+    this.#options.found?.(play);
     return play();
   }
 }

@@ -85,7 +85,7 @@ export class PathReplay {
     });
     const own = this.#locals.flatMap((local, process): FaultFreeTransition[] => [
       ...this.steps.nextCalls(local).map((call) => ({ kind: 'call' as const, process, call })),
-      ...this.steps.dueTimers(local).map((timer) => ({ kind: 'timeout' as const, process, timer })),
+      ...this.steps.dueTimeouts(local).map((timeout) => ({ ...timeout, process })),
     ]);
     return [...arrivals, ...own];
   }

@@ -23,9 +23,16 @@ import { Interned } from './interned.ts';
 /** The cause of a step. */
 export type Stimulus =
   | { readonly kind: 'deliver'; readonly envelope: number; readonly crash?: MidCrash }
-  | { readonly kind: 'timeout'; readonly timer: string; readonly crash?: MidCrash }
+  | (Timeout & { readonly crash?: MidCrash })
   | { readonly kind: 'call'; readonly call: number; readonly crash?: MidCrash }
   | { readonly kind: 'crash'; readonly loss: DiskLoss };
+
+/** A timer runs out. `isFree` is set if that uses up none of the model's `timeouts`. */
+interface Timeout {
+  readonly kind: 'timeout';
+  readonly timer: string;
+  readonly isFree?: true;
+}
 
 /** A crash in the middle of a handler, after its nth effect (from 1), and a restart. */
 export interface MidCrash {
@@ -79,15 +86,19 @@ export class StepRunner {
   runs = 0;
   /** An evenly spaced sample of the steps that were run, for `checkPurity`. */
   remembered: Remembered[] = [];
+  /** The shortest time that each timer was set to. */
+  readonly timersSet = new Map<string, number>();
+  readonly #freeTimers: Exploration['freeTimers'];
   readonly #sandboxes: readonly StepWorld[];
   /** Caches the identity of each saved disk, because most steps leave the disk as it was. */
   readonly #disks = new WeakMap<SavedDisk, number>();
   readonly #watches: (event: UntimedEvent) => boolean;
 
   constructor(
-    { processes, clients, calls = {} }: Exploration<never>,
+    { processes, clients, calls = {}, freeTimers }: Exploration<never>,
     watches: (kind: UntimedEvent['kind']) => boolean,
   ) {
+    this.#freeTimers = freeTimers;
     this.#watches = ({ kind }) => watches(kind);
     this.#watched.numberOf(this.identities.of([]), () => []);
     const makers = Object.entries({ ...processes, ...clients });
@@ -194,14 +205,18 @@ export class StepRunner {
   }
 
   /** The timers that may run out next: all but those that are certainly due after another one. */
-  dueTimers(local: number): readonly string[] {
+  dueTimeouts(local: number): readonly Timeout[] {
     const { timers } = this.locals[local] as Local;
     // They're in the order in which they were set.
     const isSooner = (other: SetTimer, j: number, timer: SetTimer, i: number) =>
       j < i ? other.ms <= timer.ms : other.batch === timer.batch && other.ms < timer.ms;
     return timers
       .filter((timer, i) => !timers.some((other, j) => isSooner(other, j, timer, i)))
-      .map(({ name }) => name);
+      .map(({ name, ms }) => ({
+        kind: 'timeout',
+        timer: name,
+        ...(this.#freeTimers?.(name, ms) && { isFree: true }),
+      }));
   }
 
   /** The calls that the process may make next, by their index. */
@@ -254,6 +269,9 @@ export class StepRunner {
 
   #resultOf(sandbox: StepWorld, calls: number, maxParts?: number): StepResult {
     const { index, sent, happened, effects } = sandbox;
+    for (const event of happened)
+      if (event.kind === 'timer-set' && !(this.timersSet.get(event.timer)! <= event.ms))
+        this.timersSet.set(event.timer, event.ms);
     const sends = sent.map(({ to, message }) => this.envelope(index, to, message));
     const local = this.#intern(sandbox.local(calls), maxParts);
     sandbox.isAt(this.locals[local] as Local);

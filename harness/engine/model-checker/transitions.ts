@@ -95,10 +95,9 @@ export class Transitions {
     const start = this.#begin();
     for (const call of this.#steps.nextCalls(local))
       this.#step(local, { kind: 'call', call }, FREE);
-    if (this.#limits.timeouts > 0) {
-      for (const timer of this.#steps.dueTimers(local)) {
-        this.#step(local, { kind: 'timeout', timer }, this.price('timeouts'));
-      }
+    for (const timeout of this.#steps.dueTimeouts(local)) {
+      if (timeout.isFree) this.#step(local, timeout, FREE);
+      else if (this.#limits.timeouts > 0) this.#step(local, timeout, this.price('timeouts'));
     }
     if (this.#crashesIn(local)) {
       // Without unflushed data, all kinds of loss have the same outcome.

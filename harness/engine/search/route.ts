@@ -5,6 +5,7 @@ import type { Transition } from '../model-checker/transitions.ts';
 import { StepRunner } from '../model-checker/steps.ts';
 import { type Thrown, PathReplay } from '../model-checker/path-replay.ts';
 import type { Trace } from '../simulator/trace.ts';
+import { interruptedSystems } from './deferred-work.ts';
 import type { SearchTarget } from './search-target.ts';
 import { transitionName, crashVariants } from './step-names.ts';
 import { Broken } from '../checks/verdict.ts';
@@ -36,8 +37,9 @@ export interface StepChoices {
  */
 export function followRoute({ check, formatter, aliasOf }: SearchTarget, route: Route) {
   const systems = check.kind === 'explored' ? check.explorations() : [];
+  const all = [...systems, ...interruptedSystems(systems)];
   const current =
-    systems[route.system] ?? systems.toSorted((a, b) => countProcesses(b) - countProcesses(a))[0];
+    all[route.system] ?? systems.toSorted((a, b) => countProcesses(b) - countProcesses(a))[0];
   if (current === undefined) throw new Error('only an exhaustive guarantee has steps to choose');
   const system = current.formerFor?.(route.path) ?? current;
   const steps = new StepRunner(system, () => false);
@@ -55,7 +57,7 @@ export function followRoute({ check, formatter, aliasOf }: SearchTarget, route: 
   let violation: Thrown | undefined;
   for (;;) {
     const next = walk.next();
-    const transitions = next.filter(({ kind }) => kind !== 'timeout' || budgetLeft('timeouts') > 0);
+    const transitions = next.filter((each) => budgetsOf(each).every((it) => budgetLeft(it) > 0));
     const isOver = transitions.length === 0 && budgetLeft('crashes') === 0 && !isOverBudget();
     const isInLivelock = route.isEndless === true && path.length === route.path.length;
     violation = walk.judge(system.watch, isOver || isInLivelock);
@@ -93,7 +95,7 @@ export function followRoute({ check, formatter, aliasOf }: SearchTarget, route: 
     }
   }
   return {
-    system: systems.indexOf(current),
+    system: all.indexOf(current),
     path,
     walk,
     violation,
@@ -112,12 +114,12 @@ export function routeOf(target: SearchTarget, trace: Trace | undefined): Route |
     transitionName(transition, walk.steps, target.formatter),
   );
   // The search tries one system after the other, so it's the first in which this path breaks the target.
+  const systems = target.check.kind === 'explored' ? target.check.explorations() : [];
   for (const isEndless of [false, true]) {
-    for (let system = 0, systems = 1; system < systems; system++) {
+    for (const system of [...systems, ...interruptedSystems(systems)].keys()) {
       const run = followRoute(target, { system, path, isEndless });
       if (run.violation?.by instanceof Error && !run.isBeyond)
         return { system, path: run.path, isEndless };
-      systems = run.systems;
     }
   }
   return undefined;
@@ -129,7 +131,7 @@ function countProcesses({ processes, clients }: Exploration<never>): number {
 
 /** The budgets that a transition uses up. */
 export function budgetsOf(transition: Transition): readonly (keyof Budgets)[] {
-  const own = BUDGET_OF[transition.kind];
+  const own = 'isFree' in transition ? undefined : BUDGET_OF[transition.kind];
   return [
     ...(own ? [own] : []),
     ...('crash' in transition && transition.crash ? (['crashes'] as const) : []),

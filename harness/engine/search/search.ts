@@ -1,107 +1,23 @@
 // `search` runs a check to find a short counterexample, or replays a stored one. A check is scripted (kind
 // 'once'), property-based with shrinking ('given'), or model-checked ('explored'). Poor coverage is no pass.
-import { type Explored, explore } from '../model-checker/explore.ts';
-import type { Thrown } from '../model-checker/path-replay.ts';
-import type { ScheduleList } from '../counterexample/report.ts';
 import { beginCase } from '../simulator/redirect-console.ts';
 import { USUAL_SEED, worlds } from '../simulator/run-settings.ts';
-import { beginRun } from '../simulator/runaway.ts';
-import { count } from '../simulator/show.ts';
-import type { Trace } from '../simulator/trace.ts';
 import { work } from '../simulator/work.ts';
 import { Coverage, findUndeclaredSituation, MAX_EFFORT } from './coverage.ts';
-import { type Check, type GivenCheck, splitCheck } from '../checks/given.ts';
+import { type GivenCheck, splitCheck } from '../checks/given.ts';
 import type { SearchTarget } from './search-target.ts';
-import { type GeneratedLists, RandomSearch, type StoredLists } from './random-search.ts';
+import { type GeneratedLists, RandomSearch } from './random-search.ts';
 import { checkUnusedResult } from '../faulty-checks/results.ts';
 import { recordSlip, refuseSlip } from '../faulty-checks/slips.ts';
 import { scheduleOf } from './schedule.ts';
 import { shareRuns } from './share-runs.ts';
 import { withShortCounterexample } from './shorter-counterexample.ts';
-import { beginCovering, covered as cover } from '../checks/situations.ts';
-import { findImpossibleStep, impossibleStep, OTHER_CHECK } from './impossible-step.ts';
+import { beginCovering } from '../checks/situations.ts';
+import { findImpossibleStep, OTHER_CHECK } from './impossible-step.ts';
 import { withStateChanges } from './state-changes.ts';
-import { noteTimer, type FiredTimers, whatWasTried } from './tried.ts';
 import { type RunFailure, classifyFailure, runCheckOnce, withoutRun } from '../checks/failure.ts';
-import { followRoute, type Route, routeOf } from './route.ts';
-
-export interface SearchOptions {
-  /** The number of generated runs, instead of the target's own. */
-  readonly runs?: number | undefined;
-  /**
-   * Takes only a quick look: a few random runs, and the states nearest to the start. It finds a check that asks
-   * for too much. But it proves little, so nothing has to be covered.
-   */
-  readonly quick?: boolean | undefined;
-  /** Whether a counterexample is shrunk. Default: true. */
-  readonly shrinks?: boolean;
-  /** Repeats only this run, instead of generating and shrinking others. */
-  readonly replay?: Failing | undefined;
-  /** Of a scripted check, plays only the script with this index. */
-  readonly script?: number | undefined;
-  /** Plays the check's fixed `examples` before a replay, so that its result has `failsAfterExamples`. */
-  readonly replaysExamples?: boolean | undefined;
-  /** The systems that other workers have model-checked without a violation, by their index. */
-  readonly searched?: Readonly<Record<number, SearchedSystem>> | undefined;
-}
-
-/** The shrunk counterexample, as plain data: everything needed to run it again. */
-export interface Failing extends StoredLists {
-  /** If the model checker found it: its steps. The lists are then empty. */
-  readonly route?: Route;
-}
-
-export interface SearchResult {
-  readonly failure: RunFailure | undefined;
-  /** Default: 1. */
-  readonly runs?: number;
-  /** Whether the check has fixed `examples`, and a run failed only after all of them had passed. */
-  readonly failsAfterExamples?: boolean;
-  readonly schedule?: readonly ScheduleList[];
-  readonly covered?: Readonly<Record<string, number>> | undefined;
-  readonly failing?: Failing | undefined;
-  readonly script?: number | undefined;
-  readonly unplayable?: string | undefined;
-  readonly explored?: { readonly states: number; readonly all: boolean };
-  readonly tried?: string | undefined;
-  /** Replays the counterexample. */
-  readonly rerun?: (() => Pick<RunFailure, 'trace'> | undefined) | undefined;
-}
-
-/** A small system in which a target holds. */
-export interface SearchedSystem {
-  readonly states: number;
-  readonly all: boolean;
-  /** The situations that came up. */
-  readonly covered: readonly string[];
-  readonly timers: readonly { readonly name: string; readonly hasFired: boolean }[];
-}
-
-/** Model-checks one system of a target, so that workers can share them. Returns undefined unless it holds there. */
-export function searchSystem(
-  { id, check }: SearchTarget,
-  system: number,
-): SearchedSystem | undefined {
-  const covered = beginCovering();
-  let answer: Explored | undefined;
-  const timers: SearchedSystem['timers'][number][] = [];
-  const failure = runCheckOnce(id, () => {
-    const exploration = check.kind === 'explored' ? check.explorations()[system] : undefined;
-    beginRun(true);
-    const onTimer = (name: string, hasFired: boolean) => timers.push({ name, hasFired });
-    answer = exploration && explore(exploration, { onTimer });
-  });
-  if (failure !== undefined || answer?.verdict !== 'holds') return undefined;
-  return { states: answer.states, all: answer.all, covered: [...covered], timers };
-}
-
-/** Counts the systems that a target model-checks. Returns 0 if it has none, or if listing them throws. */
-export function countSystems({ id, check }: SearchTarget): number {
-  let systems = 0;
-  if (check.kind === 'explored')
-    runCheckOnce(id, () => void (systems = check.explorations().length));
-  return systems;
-}
+import { tryModelChecking, tryRoute, withRoute } from './model-checking.ts';
+import type { Failing, SearchOptions, SearchResult } from './search-result.ts';
 
 /** Runs a check in the way that suits its kind, or replays one of its runs. */
 export function search(target: SearchTarget, seed: number, options: SearchOptions): SearchResult {
@@ -237,119 +153,6 @@ function tryScripts(id: string, scripts: readonly (() => unknown)[], only?: numb
   return { failure: withStateChanges(failure, rerun), rerun, script };
 }
 
-/** Replays the path that the model checker has found in an earlier search. */
-function tryRoute(target: SearchTarget, route: Route): SearchResult {
-  let run: ReturnType<typeof followRoute> | undefined;
-  const rerun = (): RunFailure | undefined => {
-    const failure = runCheckOnce(target.id, () => void (run = followRoute(target, route)));
-    if (failure !== undefined || run?.violation === undefined) return failure;
-    return failureAt({ ...run.violation, trace: run.walk.trace });
-  };
-  const failure = rerun();
-  const failing = failure && { values: [], runSeed: 0, before: [], route };
-  const played = run?.path.length ?? 0;
-  const next = failure ? undefined : route.path[played];
-  const unplayable = next && impossibleStep('step', played, `It was '${next}'.`);
-  return { failure, rerun, failing, unplayable, explored: { states: 0, all: false } };
-}
-
-/** Adds the counterexample's steps, if they reproduce it. Then a replay needs no search. */
-function withRoute(target: SearchTarget, result: SearchResult): SearchResult {
-  const { failure } = result;
-  if (failure?.how !== 'violated' && failure?.how !== 'stuck') return result;
-  let route: Route | undefined;
-  runCheckOnce(target.id, () => void (route = routeOf(target, failure.trace)));
-  const replayed = route && tryRoute(target, route);
-  const fingerprint = (it: RunFailure | undefined) =>
-    [it?.sentence, it?.trace?.length, it?.marks].join();
-  return fingerprint(replayed?.failure) === fingerprint(failure)
-    ? { ...result, failing: replayed?.failing }
-    : result;
-}
-
-function failureAt({ by, trace, mark }: Thrown & { readonly trace: Trace }): RunFailure {
-  const broken = classifyFailure(by);
-  return { ...broken, trace, marks: broken.trace === trace ? broken.marks : [mark] };
-}
-
-/** Model-checks a target's systems in order, until one fails. Those in `searched` are known to hold. */
-function tryModelChecking(
-  { id, covers }: SearchTarget,
-  { explorations }: Extract<Check, { kind: 'explored' }>,
-  { quick: isQuick = false, searched = {} }: SearchOptions,
-): SearchResult {
-  const coveredNow = beginCovering();
-  let states = 0;
-  let answer: Explored | undefined;
-  let rerun: SearchResult['rerun'];
-  const found = (play: () => Pick<RunFailure, 'trace'>) => {
-    rerun = () => {
-      let run: Pick<RunFailure, 'trace'> | undefined;
-      return runCheckOnce(id, () => void (run = play())) ?? run;
-    };
-  };
-  const timers: FiredTimers = new Map();
-  const onTimer = noteTimer.bind(undefined, timers);
-  let models: ReturnType<typeof explorations> = [];
-  /** The systems whose search has stopped early, each with the number of states that it has tried. */
-  const unfinished = new Map<(typeof models)[number], number>();
-  const findMissing = () => Object.keys(covers).find((name) => !coveredNow.has(name));
-  let failure = runCheckOnce(id, () => {
-    models = explorations();
-    if (models.length === 0) refuseSlip('There is no system to check. Return at least one.');
-    for (const [nth, exploration] of models.entries()) {
-      const known = searched[nth];
-      if (known !== undefined) {
-        states += known.states;
-        if (!known.all) unfinished.set(exploration, known.states);
-        for (const name of known.covered) cover(name);
-        for (const { name, hasFired } of known.timers) onTimer(name, hasFired);
-        continue;
-      }
-      beginRun(true);
-      const firstStates = Math.min(QUICK_STATES, exploration.firstStates ?? QUICK_STATES);
-      const system = isQuick ? { ...exploration, firstStates, deepEnough: 0 } : exploration;
-      answer = explore(system, { found, onTimer });
-      states += answer.states;
-      if (answer.verdict !== 'holds') return;
-      if (!answer.all) unfinished.set(exploration, answer.states);
-    }
-    // Code with more states than ours may only reach a situation beyond the first ones.
-    for (const [system, tried] of unfinished) {
-      if (isQuick || findMissing() === undefined) return;
-      beginRun(true);
-      const goesOn = (size: number) => size < MAX_EFFORT * tried && findMissing() !== undefined;
-      answer = explore(system, { found, onTimer, goesOn });
-      states += answer.states - tried;
-      if (answer.verdict !== 'holds') return;
-      if (answer.all) unfinished.delete(system);
-    }
-  });
-  if (answer?.verdict === 'violated') failure ??= failureAt(answer);
-  if (answer?.verdict === 'not decided') {
-    const most =
-      answer.field === undefined ? '' : ` ${answer.field} has the most different values.`;
-    failure ??= withoutRun(
-      'not decided',
-      `nothing broke in runs of up to ${answer.steps} steps, but bugs hide in longer ones, and your code has too many states to get there.${most} Remove fields that only count or record what happened.`,
-    );
-  }
-  failure ??= findUndeclaredSituation(id, covers, coveredNow);
-  const missing = findMissing();
-  if (missing !== undefined && !isQuick) {
-    failure ??= withoutRun(
-      'not decided',
-      `nothing broke, but this guarantee wasn't tested. In ${count(states)} states it never happened that ${missing}.`,
-    );
-  }
-  const covered = Object.fromEntries(
-    Object.keys(covers).map((name) => [name, coveredNow.has(name) ? 1 : 0]),
-  );
-  const explored = { states, all: unfinished.size === 0 && failure === undefined };
-  const tried = failure === undefined ? whatWasTried(explored, models, timers) : undefined;
-  return { failure, covered, explored, tried, rerun };
-}
-
 /** Plays one property's examples and generated runs, counts their coverage, and shrinks the first failure. */
 function tryGenerated(
   { covers, id, runs: usualRuns }: SearchTarget,
@@ -447,4 +250,3 @@ const SHRINKING_WORK = 1_500_000;
 const BATCH_SEED_STEP = 1_000_003;
 /** For a quick look: random runs, and states of each system. */
 const QUICK_RUNS = 10;
-const QUICK_STATES = 500;

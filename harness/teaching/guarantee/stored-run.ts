@@ -1,7 +1,7 @@
 // A failing run is stored as JSON in files, tokens and links, so that it can be shown again without a search. This file
 // decides which runs can be stored that way, and whether a replay still counts after the tests have changed.
 import type { Outcome } from './judge.ts';
-import type { Failing } from '../../engine/search/search.ts';
+import type { Failing } from '../../engine/search/search-result.ts';
 
 /** The run, unless JSON would turn it into another one. */
 export function keepIfStorable(failing: Failing | undefined): Failing | undefined {

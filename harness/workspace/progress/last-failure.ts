@@ -5,7 +5,7 @@ import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { deflateRawSync, inflateRawSync } from 'node:zlib';
 import type { Outcome } from '../../teaching/guarantee/judge.ts';
-import type { Failing } from '../../engine/search/search.ts';
+import type { Failing } from '../../engine/search/search-result.ts';
 import { keepIfStorable } from '../../teaching/guarantee/stored-run.ts';
 import type { Exercise } from '../exercises/catalog.ts';
 import { checkFiles } from '../exercises/check-files.ts';

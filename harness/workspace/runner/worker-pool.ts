@@ -3,7 +3,7 @@
 // unusual, and judge-in-workers.ts then falls back on a single worker.
 import type { ChildProcess } from 'node:child_process';
 import type { Outcome } from '../../teaching/guarantee/judge.ts';
-import type { SearchedSystem } from '../../engine/search/search.ts';
+import type { SearchedSystem } from '../../engine/search/search-result.ts';
 import type { GuaranteeInfo } from '../exercises/listed-guarantees.ts';
 import { checkedMessage } from './check-message.ts';
 import type { PoolJob, WorkerMessage, ToJudge } from './judge-worker.ts';

@@ -220,3 +220,47 @@ test.each([
   ];
   for (const failure of failures) expect(failure?.invariant ?? failure).toBe(invariant);
 });
+
+/** Collects its requests, and answers them a moment later. */
+class Batching extends Voter {
+  asked: ProcessId[] = [];
+
+  override receive({ type }: Message, from: ProcessId): void {
+    if (type !== 'ask' || (this.choice ?? from) !== from) return;
+    this.asked.push(from);
+    this.setTimer('batch', 20);
+  }
+
+  override timeout(): void {
+    for (const id of this.asked.splice(0)) super.receive({ type: 'ask' }, id);
+  }
+}
+
+/** Only looks at its choice when a request arrives, so two requests in one batch both get its vote. */
+class CarelessBatching extends Batching {
+  override timeout(): void {
+    for (const id of this.asked.splice(0)) this.send((this.choice = id), { type: 'vote' });
+  }
+}
+
+test.each([
+  ['a table', (kind: typeof Voter) => drawn(kind, 'a asks', 'b asks  refuses')],
+  [
+    'generated rows',
+    (kind: typeof Voter) =>
+      runCheckOnce('test', () => void voting(kind).play([row('a asks'), row('b asks')], 1)),
+  ],
+])('in %s, a message also comes before work that was left to a short timer', (_, play) => {
+  expect(play(Batching)).toBeUndefined();
+  expect(play(CarelessBatching)).toMatchObject({
+    invariant: 'oneVote',
+    sentence: "v voted twice. This run went on without waiting for v's timer 'batch'.",
+  });
+});
+
+test('work that is deferred for ever is stuck, and not unsafe', () => {
+  class Postponing extends Batching {
+    override timeout = () => this.setTimer('batch', 20);
+  }
+  expect(drawn(Postponing, 'a asks')).toMatchObject({ how: 'stuck', sentence: 'v never voted.' });
+});

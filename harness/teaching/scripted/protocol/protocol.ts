@@ -25,7 +25,8 @@ import type { ClusterOptions, ProtocolDefinition } from './definition.ts';
 import { type AnyRow, crashRow } from './generated-rows.ts';
 import type { History, Rule, Typed } from './history.ts';
 import { Interpreter } from './interpreter.ts';
-import { Run } from './run.ts';
+import { interruptDeferredWork } from './interruptions.ts';
+import { GRACE_MS, Run } from './run.ts';
 import { Safety } from './safety.ts';
 
 /**
@@ -81,7 +82,7 @@ export class Protocol<M extends Typed, Name extends string, S = unknown, C = unk
         let run!: Run<M, S, C>;
         const twin = () => this.#playerOf((run = start()));
         playSideBySide(rows, [twin, twin]);
-        for (const again of this.#crashing(run, start)) this.#follow(again, rows);
+        this.#disturb(run, start, rows);
       }
       if (!usage?.isSolution) return;
       const play = (rows: readonly Row[]) => {
@@ -100,7 +101,7 @@ export class Protocol<M extends Typed, Name extends string, S = unknown, C = unk
     const start = () => this.#startTable(table);
     const run = start();
     this.#follow(run, table.rows);
-    for (const again of this.#crashing(run, start)) this.#follow(again, table.rows);
+    this.#disturb(run, start, table.rows);
   }
 
   /**
@@ -151,7 +152,23 @@ export class Protocol<M extends Typed, Name extends string, S = unknown, C = unk
     const run = start();
     follow(run);
     for (const again of this.#crashing(run, start)) follow(again);
+    this.interrupt(run, start, rows, only);
     return run;
+  }
+
+  /**
+   * If a finished run has waited for work that the attempt had left to a short timer, this plays its rows again, and lets
+   * some of them come before that work. Tables and `play` do so by themselves, so it's for runs made with `playRow`.
+   */
+  interrupt(
+    finished: Run<M, S, C>,
+    start: () => Run<M, S, C>,
+    rows: readonly AnyRow[],
+    only?: readonly Name[],
+  ): void {
+    const playRow = (run: Run<M, S, C>, row: AnyRow) => this.#interpreter.playGenerated(run, row);
+    const check = this.#judgeAtEnd(finished, only);
+    interruptDeferredWork(finished, { start, rows, playRow, check });
   }
 
   /**
@@ -278,6 +295,19 @@ export class Protocol<M extends Typed, Name extends string, S = unknown, C = unk
       [deed, ...answers.values()].join(' ').split(' '),
     );
     return valueNames?.some((name) => words.includes(name)) ? valueNames : undefined;
+  }
+
+  /** Plays a table that has passed again: with its crashes, and with its deferred work interrupted. */
+  #disturb(finished: Run<M, S, C>, start: () => Run<M, S, C>, rows: readonly Row[]): void {
+    for (const again of this.#crashing(finished, start)) this.#follow(again, rows);
+    const playRow = (run: Run<M, S, C>, row: Row) => this.#interpreter.playDrawn(run, row);
+    interruptDeferredWork(finished, { start, rows, playRow, check: this.#judgeAtEnd(finished) });
+  }
+
+  /** For the replays of a finished run: lets the last deferred work happen, and judges all by the invariants. */
+  #judgeAtEnd(finished: Run<M, S, C>, only?: readonly Name[]) {
+    return (run: Run<M, S, C>) =>
+      this.check(run.runFor(GRACE_MS).trace, finished.history.members, only);
   }
 
   /** For the rows `crashes anywhere` of a finished run: a new run for each crash point, with that one crash planned. */

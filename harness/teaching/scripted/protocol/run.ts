@@ -21,6 +21,7 @@ import {
   type Stamp,
   type Typed,
 } from './history.ts';
+import { Waits } from './interruptions.ts';
 import { violationOfRule } from './violation-of-rule.ts';
 
 /** A cell that any answer satisfies. */
@@ -52,6 +53,8 @@ export class Run<M extends Typed, S = unknown, C = unknown> extends Simulation {
   readonly latencyMs: SimulationOptions<never>['latencyMs'];
   /** The rows `crashes anywhere` so far: the process, and the entry of the trace at which the row came. */
   readonly crashesAnywhere: { readonly id: ProcessId; readonly from: number }[] = [];
+  /** For the protocol, which interrupts deferred work. */
+  readonly waits: Waits = new Waits(this);
   readonly #rules: Rules<M, S, C>;
   /** The facts whose obligations haven't been checked yet. */
   readonly #unsettled: Fact<M>[] = [];
@@ -69,6 +72,8 @@ export class Run<M extends Typed, S = unknown, C = unknown> extends Simulation {
   #awake: readonly ProcessId[] = [];
   /** The number of trace entries that have been judged. */
   #judged = 0;
+  /** The name of the last timer of at most `GRACE_MS` that has run out during the current wait. */
+  #shortTimer: string | undefined;
 
   constructor(options: SimulationOptions<Process<never>>, rules: Rules<M, S, C>) {
     super(options);
@@ -117,6 +122,7 @@ export class Run<M extends Typed, S = unknown, C = unknown> extends Simulation {
   beginRow(drawnCells?: ReadonlyMap<string, string>): this {
     this.#rowStart = this.trace.length;
     this.#drawnCells = drawnCells;
+    this.waits.isSkipping = false;
     return this;
   }
 
@@ -160,12 +166,17 @@ export class Run<M extends Typed, S = unknown, C = unknown> extends Simulation {
   until<T>(find: () => T, withinMs = GRACE_MS, ...awake: readonly ProcessId[]): T {
     const endMs = this.nowMs + withinMs;
     this.#awake = awake;
-    let found: T;
-    do {
+    this.#catchUp();
+    let found = find();
+    // With `awake`, a row waits for the protocol's own timers, such as a retry. Without, it waits for deferred work.
+    if (!found && awake.length === 0 && this.waits.skipsNext()) return found;
+    this.#shortTimer = undefined;
+    while (!found && (this.#fireOverdue() || this.step(endMs))) {
       this.#catchUp();
       found = find();
-    } while (!found && (this.#fireOverdue() || this.step(endMs)));
+    }
     if (!found) this.runFor(endMs - this.nowMs);
+    else if (awake.length === 0 && this.#shortTimer) this.waits.endedBy(this.#shortTimer);
     this.#awake = [];
     return found || find();
   }
@@ -195,7 +206,7 @@ export class Run<M extends Typed, S = unknown, C = unknown> extends Simulation {
         const owed = (reason = fact) =>
           violationOfRule(obligation, reason, this.history, this.history.state);
         const hasCrashed = () => this.machine(fact.by).crashed > fact.index;
-        if (this.until(() => hasCrashed() || !owed())) continue;
+        if (this.until(() => hasCrashed() || !owed()) || this.waits.isSkipping) continue;
         const debt = owed();
         const [sentence, ...shownBy]: NonNullable<ReturnType<Rule<M, S>>> = debt ?? [''];
         // Several facts may lead to one obligation, as the replies of a majority do. Waiting is right after the first
@@ -231,6 +242,7 @@ export class Run<M extends Typed, S = unknown, C = unknown> extends Simulation {
   protected override runOut(machine: Machine, timer: Timer): void {
     const isLong = this.trace.numberAt(timer.setBy) > GRACE_MS;
     const isScripted = this.#rules.scriptedTimers?.includes(timer.name) ?? isLong;
+    if (!isLong && !isScripted) this.#shortTimer = timer.name;
     if (!isScripted || this.#awake.includes(machine.id)) super.runOut(machine, timer);
     else this.#overdue.set(timer.setBy, machine.id);
   }
