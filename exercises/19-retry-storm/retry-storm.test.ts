@@ -1,5 +1,5 @@
 import { example, given, liveness } from '#harness';
-import { backsOff, spreadsOut } from './checks/delays.ts';
+import { backsOff, keepsLimitUnderLoad, spreadsOut } from './checks/delays.ts';
 import {
   boundsQueue,
   keepsGoodput,
@@ -26,6 +26,7 @@ example(
   { points: 10 },
   backsOff('timeout'),
   backsOff('refused'),
+  keepsLimitUnderLoad,
 );
 
 example(
@@ -83,7 +84,8 @@ example(
     'client',
     [withinBudget],
     `
-    calm for 50 s                     time to save up
+    quiet minutes, 10 of them         every request succeeds, so there's time to save up
+    calm for 1 s
     outage for 4 s
     hours pass, 24 of them
     outage for 4 s`,
@@ -106,6 +108,10 @@ example(
     `
     loss of one request
     outage for 10 s
+    calm for 15 s
+    silence
+    loss of one request
+    refusals for 3 s
     calm for 15 s
     silence
     loss of one request
@@ -163,6 +169,9 @@ example(
     surge for 3 s, 200 requests a second, timeouts of 60000 ms
     calm for 2 s
     pause for 2000 ms                 all that was sent meanwhile arrives at once
+    calm for 1 s
+    hours pass, 2 of them
+    pause for 2000 ms, timeouts of 60000 ms    this time, none of it has expired
     calm for 1 s`,
   ),
 );
@@ -177,6 +186,14 @@ example(
     `
     burst of 8 requests
     surge for 2 s, 200 requests a second
+    calm for 2 s
+    silence
+    burst of 8 requests
+    pause for 2000 ms
+    calm for 2 s
+    silence
+    burst of 8 requests
+    surge for 2 s, 200 requests a second, timeouts of 50 and 1000 ms
     calm for 2 s
     silence
     burst of 8 requests

@@ -5,7 +5,7 @@ import { clientsOf, serversOf } from './processes.ts';
 
 export { cluster, type Message, requestAt } from './processes.ts';
 
-declareRules({ rules: ['delay', 'next'], optional: ['delayLimit'] });
+declareRules({ rules: ['delay', 'next'], optional: ['delayLimit', 'staysBusy'] });
 
 export const { YourClient, PersistentClient, CarelessClient } = clientsOf({ Client });
 export const { YourServer, CarelessServer } = serversOf({ Server, workMs });

@@ -1,8 +1,9 @@
 // Checks the attendee's `delay` for backoff and jitter. In these runs, the server is down, and every retry is allowed.
-import { chart, count, failsWithChart, type Process, simulate } from '#harness';
+import { chart, count, failsWithChart, isWritten, type Process, simulate } from '#harness';
 import type { Failure } from '../retry-storm.ts';
 import { CarelessServer, cluster, PersistentClient, requestAt } from './cluster.ts';
 import { CALM, Load, type Retry } from './load.ts';
+import { playScenario } from './runs.ts';
 
 /** How often each request fails in the test of backoff: enough for `1 << tries` to overflow. */
 const MANY_TRIES = 36;
@@ -31,8 +32,7 @@ const CHART_HEADROOM = 1.5;
 /** Requests keep failing. On average, the waits grow, and none is next to nothing. */
 export function backsOff(reason: Failure['reason']): () => void {
   return () => {
-    const load = new Load({ isDelayLimitChecked: true });
-    const retries = playOutage(load, ['client'], REQUESTS, MANY_TRIES, reason);
+    const retries = playOutage(['client'], REQUESTS, MANY_TRIES, reason);
     const means = Array.from({ length: MANY_TRIES - 1 }, (_, i) =>
       mean(waitsBefore(i + 1, retries)),
     );
@@ -64,10 +64,16 @@ export function backsOff(reason: Failure['reason']): () => void {
   };
 }
 
+/** A wait may depend on the budget, or on earlier outages. So once the whole client is written, it meets two of those. */
+export function keepsLimitUnderLoad(): void {
+  const rows = ['outage for 5 s', 'calm for 2 s', 'refusals for 2 s'];
+  isWritten(() => playScenario('client', rows, []));
+}
+
 /** Many clients keep failing. Whenever they do that at the same moment, their retries have to be spread out. */
 export function spreadsOut(reason: Failure['reason']): () => void {
   return () => {
-    const retries = playOutage(new Load(), CLIENTS, 1, TRIES_TO_LIMIT, reason);
+    const retries = playOutage(CLIENTS, 1, TRIES_TO_LIMIT, reason);
     for (let nth = 1; nth < TRIES_TO_LIMIT; nth++) checkSpread(waitsBefore(nth, retries), nth);
   };
 }
@@ -102,12 +108,12 @@ function waitsBefore(nth: number, retries: readonly Retry[]): readonly number[] 
 
 /** Each client makes so many requests at 0 ms, and every try fails. Returns all retries, with their waits. */
 function playOutage(
-  load: Load,
   clients: readonly string[],
   requests: number,
   maxTries: number,
   failsBy: Failure['reason'],
 ): readonly Retry[] {
+  const load = new Load();
   // `failing` is the share of tries that fail. `load.open` counts the requests that haven't ended.
   load.conditions = { ...CALM, maxTries, failing: 1, failsBy };
   const world = simulate<Process<never>>(

@@ -29,7 +29,7 @@ export const tries: Formatter<Message> = {
 /** Successes, retries and the queue, second by second. The last two are what keeps an outage alive. */
 export function chartOf({ seconds, phases }: Scenario): Chart {
   const events = phases
-    .filter(({ verb }) => !['calm', 'recovery', 'silence'].includes(verb))
+    .filter(({ verb }) => !['calm', 'quiet', 'recovery', 'silence'].includes(verb))
     .map(({ verb, from }) => ({ at: from, label: verb === 'hours' ? 'hours later' : verb }));
   // The scale of successes and retries: the highest rate of requests, up to the 100 a second that the server can handle.
   const most = Math.max(...seconds.map(({ requests }) => Math.min(requests, 100)));

@@ -4,9 +4,10 @@ import { tries } from './formatter.ts';
 
 drawnAs(tries);
 
-// rules.ts has these rules. `backsOff` always checks the limit of a delay, so its guarantee needn't list that.
+// rules.ts has these rules.
 gradedBy({
-  'backs-off': { explains: ['delay'] },
-  goodput: { explains: ['next'] },
-  'any-trouble': { judges: ['delayLimit'] },
+  'backs-off': { explains: ['delay'], judges: ['delayLimit'] },
+  goodput: { explains: ['next'], judges: ['staysBusy'] },
+  // An idle server can keep a system from recovering, and this rule's sentence names that cause.
+  'any-trouble': { judges: ['staysBusy'] },
 });

@@ -57,6 +57,14 @@ export function clientsOf({ Client }: Pick<Attempt, 'Client'>) {
       this.#try(request);
     }
 
+    /** Tells the attendee's code of so many requests that succeed at their first try. */
+    succeed(requests: number): void {
+      for (let nth = 0; nth < requests; nth++) {
+        this.onRequest();
+        this.onSuccess(1);
+      }
+    }
+
     receive(received: unknown): void {
       const { type, request, tries } = received as Message;
       const pending = this.#pending.get(request);

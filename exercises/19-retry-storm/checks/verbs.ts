@@ -1,6 +1,6 @@
 // What the rows of a scenario mean. Each lets whole seconds pass, under some load and with some fault.
-import { leap, LEAP_MS, type Run, verbsFor } from '#harness';
-import { type Message, requestAt } from './cluster.ts';
+import { effortFromNow, leap, LEAP_MS, type Run, verbsFor } from '#harness';
+import { type Message, requestAt, type YourClient } from './cluster.ts';
 import { CALM, type Conditions, hasRecovered, type Load } from './load.ts';
 
 type LoadRun = Run<Message, unknown, Load>;
@@ -15,6 +15,7 @@ export type VerbName =
   | 'recovery'
   | 'silence'
   | 'hours'
+  | 'quiet'
   | 'burst'
   | 'loss'
   | 'losses';
@@ -25,9 +26,9 @@ export const verbs = [
   verb('calm for {seconds:number} s', (run, { seconds }) => passSeconds(run, seconds)),
 
   // The server does nothing, and gets all its messages afterwards.
-  verb('pause for {ms:number} ms', (run, { ms }) => {
+  verb('pause for {ms:number} ms[, timeouts of {timeouts} ms]', (run, { ms, timeouts }) => {
     run.pause('server', ms);
-    passSeconds(run, Math.ceil(ms / 1_000));
+    passSeconds(run, Math.ceil(ms / 1_000), { timeoutsMs: timeoutsIn(timeouts) });
   }),
 
   // In an outage, tries time out. Refusals come back at once.
@@ -42,8 +43,7 @@ export const verbs = [
   verb(
     'surge for {seconds:number} s, {rate:number} requests a second[, timeouts of {timeouts} ms]',
     (run, { seconds, rate, timeouts }) => {
-      const timeoutsMs = timeouts?.split(' and ').map(Number) ?? CALM.timeoutsMs;
-      passSeconds(run, seconds, { rate, timeoutsMs });
+      passSeconds(run, seconds, { rate, timeoutsMs: timeoutsIn(timeouts) });
     },
   ),
 
@@ -63,6 +63,8 @@ export const verbs = [
     for (let nth = 0; nth < hours; nth++) leap(run, LEAP_MS.hours);
   }),
 
+  verb('quiet minutes, {minutes:number} of them', (run, { minutes }) => passMinutes(run, minutes)),
+
   verb('burst of {count:number} requests', (run, { count }) => sendBurst(run, count)),
 
   verb('loss of one request', (run) => {
@@ -77,6 +79,30 @@ export const verbs = [
     drain(run);
   }),
 ];
+
+function timeoutsIn(text: string | undefined): readonly number[] {
+  return text?.split(' and ').map(Number) ?? CALM.timeoutsMs;
+}
+
+/** The requests that succeed together in a quiet minute. */
+const QUIET_BATCH = 20;
+/**
+ * Quiet minutes end early after so many loop iterations and calls of the attempt, or so many events. Only a client that
+ * goes through a long list for each request gets there, or one with a very short timer.
+ */
+const MAX_QUIET = { effort: 50_000_000, events: 200_000 };
+
+/** Lets the usual load succeed for minutes. Its messages would take too long to simulate, so only the client hears of it. */
+function passMinutes(run: LoadRun, minutes: number): void {
+  const endMs = run.nowMs + minutes * LEAP_MS.minutes;
+  const maxLength = run.trace.length + MAX_QUIET.events;
+  const effort = effortFromNow();
+  const label = `${QUIET_BATCH} requests succeed`;
+  while (run.nowMs < endMs && effort() < MAX_QUIET.effort && run.trace.length < maxLength) {
+    run.call('client', label, (client: YourClient) => client.succeed(QUIET_BATCH));
+    run.runFor((QUIET_BATCH * 1_000) / CALM.rate);
+  }
+}
 
 /** Makes no new requests, until all old ones have ended, and the server has been idle for a second. */
 function drain(run: LoadRun): void {

@@ -144,4 +144,21 @@ export default alsoRight(
       'return this.queue.sort((a, b) => a.deadline - b.deadline).shift();',
     ],
   },
+  {
+    'earns few tokens, and keeps up to a hundred': [
+      EARNS,
+      'this.tokens = Math.min(100, this.tokens + 0.03);',
+    ],
+    'adapts the limit of its queue, but never below ten': [
+      [QUEUE, `${QUEUE}\n  room = 20;`],
+      [ADMITS, 'return this.queue.length < this.room;'],
+      [
+        'const doneAt =',
+        `const late = this.queue.filter(({ deadline }) => deadline < this.now()).length;
+    if (late > 0) this.room = Math.max(10, this.room - late);
+    else if (this.queue.length > 1) this.room = Math.min(MAX_QUEUE, this.room + 1);
+    const doneAt =`,
+      ],
+    ],
+  },
 );

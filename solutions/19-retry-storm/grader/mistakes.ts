@@ -31,9 +31,18 @@ export default mistakes({
   'waits over two seconds before its first retry': {
     edit: [JITTER, 'return Math.min(30_000, 1_000 * 2 ** tries) + 1_000 * this.random();'],
     breaks: 'backs-off',
-    keeps: ['jitter', 'recovers', 'budget', 'lost-message'],
+    breaksNoOther: true,
     lesson:
       'After the first failure, tries is already 1. One lost message now costs as much time as twenty tries.',
+  },
+  'borrows tokens, and waits until its debt is paid': {
+    edit: [
+      [SPENDS, 'this.tokens -= 1;\n    return true;'],
+      [JITTER, 'return this.random() * longest + 100 * Math.max(0, -this.tokens);'],
+    ],
+    breaks: 'backs-off',
+    lesson:
+      'That only puts the retries off. In an outage, the debt grows without a limit, and so does the wait of each new request.',
   },
   'doubles by shifting bits': {
     edit: ['FIRST_DELAY_MS * 2 ** (tries - 1)', 'FIRST_DELAY_MS << (tries - 1)'],
@@ -115,6 +124,11 @@ export default mistakes({
     bet: 'Let the client save up as many retries as it earns. It did earn them, after all. Which guarantee does that break?',
     lesson:
       "A calm day pays for a long storm. A budget has to be about the recent past. The first text of gRPC's design didn't say so.",
+  },
+  'saves slowly, but without a limit': {
+    edit: [EARNS, 'this.tokens += 0.02;'],
+    breaks: 'budget',
+    lesson: 'Earning less only means that it takes longer to save up for a storm.',
   },
   'earns a whole retry with each success': {
     edit: ['const TOKENS_PER_SUCCESS = 0.1;', 'const TOKENS_PER_SUCCESS = 1;'],
@@ -203,6 +217,22 @@ export default mistakes({
     breaks: 'bursts',
     lesson:
       'It survives every overload. But requests come in bursts on a calm day, too, and a queue is there for those.',
+  },
+  'lets an adaptive limit sink to 1': {
+    edit: [
+      ['queue: Request[] = [];', 'queue: Request[] = [];\n  limit = 20;'],
+      [ADMITS, 'return this.queue.length < this.limit;'],
+      [
+        SKIPS,
+        `const expired = this.queue.filter(({ deadline }) => deadline < this.now()).length;
+    if (expired > 0) this.limit = Math.max(1, this.limit - expired);
+    else if (this.queue.length > 1) this.limit = Math.min(MAX_QUEUE, this.limit + 1);
+    ${SKIPS}`,
+      ],
+    ],
+    breaks: 'bursts',
+    lesson:
+      'After a pause, the whole queue has expired, and each of those requests lowers the limit. It only rises while several requests wait, which it no longer allows.',
   },
   'forgets that skipped requests have left': {
     edit: [
