@@ -1,10 +1,16 @@
 // What must hold. Each condition returns true, or a sentence that says what's wrong. It only reads the given fields,
 // because people choose the others themselves.
-import { same } from '#harness';
+import { isJudged, same } from '#harness';
 import type { Entry } from '../in-sync-replicas.ts';
 import { brokers, type Cluster, confirmationsIn, type Name } from './cluster.ts';
 
 export type Condition = (cluster: Cluster) => true | string;
+
+/**
+ * An optional rule: a leader's mark never falls, and the followers' marks reach it. Brokers can be safe without that, so
+ * the guarantees about elections don't judge it.
+ */
+export const STEADY_MARKS = 'steadyMarks';
 
 export const leaderOf = (cluster: Cluster) => cluster[cluster.controller.partition.leader as Name];
 
@@ -79,15 +85,16 @@ function describeDifference(id: Name, own: readonly Entry[], leaders: readonly E
   return `At offset ${offset}, ${id} still has ${has}, but the leader has ${due}.`;
 }
 
-/** Everybody is in the ISR, and has committed the leader's whole log. */
+/** Everybody is in the ISR with the leader's whole log, and that log is committed. */
 export const allInSync: Condition = (cluster) => {
-  const { log } = leaderOf(cluster);
+  const { log, id: leader } = leaderOf(cluster);
   for (const id of brokers) {
     if (!same(cluster[id].log, log)) return describeDifference(id, cluster[id].log, log);
     if (!cluster.controller.partition.isr.includes(id))
       return `${id} has the whole log, but isn't back in the ISR.`;
   }
-  const behind = brokers.find((id) => cluster[id].highWatermark < log.length);
+  const judged = brokers.filter((id) => id === leader || isJudged(STEADY_MARKS));
+  const behind = judged.find((id) => cluster[id].highWatermark < log.length);
   return (
     !behind ||
     `Everybody has the whole log, but ${behind}'s mark stays at ${cluster[behind].highWatermark} instead of ${log.length}.`

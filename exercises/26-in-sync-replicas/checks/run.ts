@@ -12,7 +12,13 @@ import {
   findLostProposal,
   findWhenDue,
 } from './evidence.ts';
-import { type Condition, findMissingRecord, isrHasCommitted, leaderOf } from './invariants.ts';
+import {
+  type Condition,
+  findMissingRecord,
+  isrHasCommitted,
+  leaderOf,
+  STEADY_MARKS,
+} from './invariants.ts';
 import { watchSteps } from './leadership.ts';
 import { type Move, takeControl } from './moves.ts';
 import { watchMarks, watchMessages } from './rules.ts';
@@ -50,7 +56,10 @@ export function begin({
     latencyMs: 1,
   });
   const { trace } = world;
-  const rules = [watchMarks(), watchMessages(trace)];
+  const rules = [
+    watchMarks({ mayFall: !judgesDecisions && !isJudged(STEADY_MARKS) }),
+    watchMessages(trace, { mayReplace: !judgesDecisions }),
+  ];
   const stepRules = judgesDecisions ? [watchWrites(), watchDecisions()] : [watchWrites()];
   const readStep = watchSteps(trace);
   const instances = new Set<Broker>();

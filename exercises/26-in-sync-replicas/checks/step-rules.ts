@@ -41,8 +41,6 @@ function judgeWrite(
 ): Breach {
   const isStored = broker.log.length > before.log.length;
   const isRefused = sent.some(({ to, message }) => to === from && message.type === 'Refused');
-  if (isStored && broker.partition.isr.length < broker.minIsr)
-    return [`The ISR is too small, but the leader has stored ${value}.`, event];
   if (isStored !== isRefused) return undefined;
   const deed = isStored ? 'both appends and refuses' : 'neither appends nor refuses';
   return [`${broker.id} ${deed} the ${value} that ${from} has just sent.`, event];
@@ -84,10 +82,14 @@ function judgeMark({ broker, before, event }: BrokerStep, known: Leadership): Br
   return undefined;
 }
 
-/** It does no harm to refuse as soon as too small an ISR is proposed. */
+/** A leader refuses while its ISR is too small. It does no harm to begin as soon as such an ISR is proposed. */
 function judgeRefusal({ broker, before, event, got }: BrokerStep, known: Leadership): Breach {
-  if (got?.type !== 'Produce' || broker.log.length > before.log.length) return undefined;
+  if (got?.type !== 'Produce') return undefined;
   const { isr } = broker.partition;
+  if (broker.log.length > before.log.length)
+    return isr.length < broker.minIsr
+      ? [`The ISR is too small, but the leader has stored ${got.value}.`, event]
+      : undefined;
   if (Math.min(isr.length, (known.openProposal?.isr ?? isr).length) < broker.minIsr)
     return undefined;
   return [`${broker.id} refuses ${got.value}, although its ISR ${isr} is large enough.`, event];

@@ -20,6 +20,7 @@ const BY_ONE_BROKER: readonly Phrase[] = [
   [1, 'is elected', 'gets a record'],
   [1, 'is elected, but not told'],
   [1, 'replaces the leader'],
+  [1, 'pauses for an hour'],
   [1, 'restarts'],
   [1, 'restarts, but hears no news', 'is elected'],
 ];
