@@ -1,20 +1,24 @@
-// `npm run reset NN -- --carry`: makes the new file with teaching/carry/, and judges it before it replaces anything.
+// `npm run reset NN -- --carry`: has teaching/carry/ make and test the new file, before it replaces anything.
 import { print } from '../base/invocation.js';
 import { UserError } from '../base/user-error.js';
-import { type Carry, carried, carryInto, refuseRed } from '../teaching/carry/carry.ts';
+import { wrap } from '../engine/text/wrap.ts';
+import { asGivenTo } from '../teaching/attempt/former-given.ts';
+import { type Carry, carryInto } from '../teaching/carry/carry.ts';
 import { Refusal } from '../teaching/carry/refusal.ts';
+import { type JudgedCode, testedCarry } from '../teaching/carry/tested-carry.ts';
 import { attemptText } from '../workspace/exercises/attempt-file.ts';
 import { attemptIn } from '../workspace/exercises/attempts-folder.ts';
 import { type Exercise, exercises, numberOf } from '../workspace/exercises/catalog.ts';
 import { storeOnALog } from '../workspace/exercises/store-on-a-log.ts';
+import { unwrittenStub } from '../workspace/exercises/stub-in-git.ts';
 import { offerRestore } from '../workspace/progress/kept-attempts.ts';
 import { workOn } from '../workspace/progress/progress.ts';
 import { replaceAttempts } from '../workspace/progress/replace-attempts.ts';
-import { isRed } from '../workspace/runner/focus.ts';
 import { type ExerciseResult, run } from '../workspace/runner/run.ts';
 import { save } from '../workspace/system/save.ts';
 import { makeTemporaryFolder } from '../workspace/system/temporary-folder.ts';
 import { paragraph } from '../workspace/terminal/paragraph.ts';
+import { width } from '../workspace/terminal/plain.ts';
 
 /** @throws UserError if there's nothing to carry, or the code is refused. Then no file has changed. */
 export async function carryAttempt(exercise: Exercise): Promise<void> {
@@ -33,7 +37,7 @@ export async function carryAttempt(exercise: Exercise): Promise<void> {
     );
   const source = await judgedCarry(carry, earlier, exercise).catch((error: unknown) => {
     throw error instanceof Refusal
-      ? new UserError(error.message, `npm test ${error.exercise}`)
+      ? new UserError(wrap(error.message, width()).join('\n'), `npm test ${error.exercise}`)
       : error;
   });
   replaceAttempts([{ exercise, source }], `npm run reset ${number} -- --carry`, ({ kept }) => {
@@ -44,34 +48,26 @@ export async function carryAttempt(exercise: Exercise): Promise<void> {
 }
 
 async function judgedCarry(carry: Carry, earlier: Exercise, exercise: Exercise): Promise<string> {
+  const attempt = attemptText(earlier.stub);
   const store = storeOnALog(exercise);
-  const code = carried(carry, attemptText(earlier.stub), store ?? attemptText(exercise.stub));
-  print(`\n Testing your ${numberOf(earlier)} before it's carried …\n`);
-  if ((await judge(earlier)).verdict !== 'holds') refuseRed(carry);
-  if (store === undefined) await refuseHarm(carry, exercise, code);
-  return code;
+  const receiver = store ?? attemptText(exercise.stub);
+  const stub = store ?? asGivenTo(receiver, unwrittenStub(exercise));
+  return testedCarry(
+    carry,
+    { attempt, receiver, stub },
+    (id, code) => judge(id === earlier.id ? earlier : exercise, code, [attempt, receiver]),
+    (sentence) => print(`\n ${sentence}\n`),
+  );
 }
 
-/** Refuses code that would turn a guarantee red which isn't red in the attendee's file. */
-async function refuseHarm(
-  { cargo, otherwise }: Carry,
+/** @param ownFiles the texts that are judged where they are, because `npm test` has probably stored their verdicts */
+async function judge(
   exercise: Exercise,
   code: string,
-): Promise<void> {
-  const from = makeTemporaryFolder();
-  save(attemptIn(from, exercise), code);
-  const redIn = ({ guarantees }: ExerciseResult) => guarantees.filter(isRed).map(({ id }) => id);
-  const after = redIn(await judge(exercise, from));
-  const before = after.length === 0 ? [] : redIn(await judge(exercise));
-  const broken = after.find((id) => !before.includes(id));
-  const number = numberOf(exercise);
-  if (broken !== undefined)
-    throw new Refusal(
-      `With your ${cargo}, your ${number} would fail ${broken}. Copy one method at a time by hand to see why, or ${otherwise}.`,
-      number,
-    );
-}
-
-async function judge(exercise: Exercise, from?: string): Promise<ExerciseResult> {
-  return (await run([exercise], { from }))[0] as ExerciseResult;
+  ownFiles: readonly string[],
+): Promise<JudgedCode> {
+  const from = ownFiles.includes(code) ? undefined : makeTemporaryFolder();
+  if (from !== undefined) save(attemptIn(from, exercise), code);
+  const { verdict, guarantees } = (await run([exercise], { from }))[0] as ExerciseResult;
+  return { isGreen: verdict === 'holds', outcomes: guarantees };
 }

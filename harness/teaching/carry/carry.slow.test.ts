@@ -1,11 +1,13 @@
 // How code is moved. harness/dev/checks/carry.mutation.test.ts judges what becomes of whole right answers.
 import { describe, expect, test } from 'vitest';
+import { needBlank } from '../../workspace/exercises/blank.ts';
 import { findExercise } from '../../workspace/exercises/catalog.ts';
 import { solutionOf } from '../../workspace/exercises/solution.ts';
 import { storeOnALog } from '../../workspace/exercises/store-on-a-log.ts';
 import { findStepLabels } from '../attempt/step-labels.ts';
 import { applyMistake, type Edit } from '../mutation-testing/mistakes.ts';
 import { CARRIES, type Carry, carried } from './carry.ts';
+import { trialOf } from './trial.ts';
 
 const [intoLog, intoStore] = CARRIES as [Carry, Carry];
 const [election, log] = ['06', '11'].map((number) =>
@@ -74,21 +76,22 @@ describe('an election', () => {
     expect(carried(intoLog, election, shared)).toContain('campaigns = 0;');
   });
 
-  test.for([
-    ["todo('3', 'run');", "Your 06 isn't finished"],
-    ['this.note(String(this.log.length));', 'use lastLogIndex and lastLogTerm instead'],
-    ['this.onHeartbeatTimeout();', 'calls onHeartbeatTimeout'],
-    ["this.disk.write('vote', this.id);", 'could forget its vote'],
-    ["this.disk.read<string>('vote');", 'could forget its vote'],
-    ['this.persist(this.id);', 'could forget its vote'],
-    ["this.broadcast({ type: 'PreVote' });", "sends 'PreVote'"],
-  ] as const)('is refused if it has %s', ([statement, reason]) => {
-    expect(() => carried(intoLog, edited(election, campaigning(statement)), log)).toThrow(reason);
+  test('is refused if it is unfinished', () => {
+    const own = edited(election, campaigning("todo('3', 'run');"));
+    expect(() => carried(intoLog, own, log)).toThrow("Your 06 isn't finished");
   });
 
-  test('is refused if it keeps its role in a field of its own', () => {
-    const own = election.replaceAll('this.state', 'this.role');
-    expect(() => carried(intoLog, own, log)).toThrow("doesn't use the field state");
+  test('only needs those methods that the log calls', () => {
+    expect(carried(intoLog, election.replaceAll('isUpToDate', 'mayWin'), log)).toContain(
+      'mayWin({',
+    );
+    expect(() => carried(intoLog, election.replaceAll('seeTerm', 'join'), log)).toThrow(
+      'has no method seeTerm',
+    );
+  });
+
+  test('has no trial in a course that hands out the blank class', () => {
+    expect(trialOf(election, needBlank(findExercise('11')))).toBeUndefined();
   });
 
   test.for([

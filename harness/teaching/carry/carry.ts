@@ -1,10 +1,12 @@
 // Carrying lets one Raft grow through the course: an attendee's election from exercise 06 goes into their log in 11, and
-// that log goes under a store in project 22. This folder only moves text, for the terminal and for the page alike.
+// that log goes under a store in project 22. This folder serves the terminal and the page alike. This file moves
+// the text, and tested-carry.ts decides whether the result may be used.
 import { outlineOf } from '../attempt/outline.ts';
 import { isAfter } from '../attempt/move-code.ts';
 import { withElection } from './election.ts';
 import { Refusal } from './refusal.ts';
 import { underStore } from './store.ts';
+import { trialOf } from './trial.ts';
 
 /** One stretch of the way. */
 export interface Carry {
@@ -21,6 +23,8 @@ export interface Carry {
   readonly otherwise: string;
   /** Joins the finished attempt and the code that receives it. @throws Refusal */
   readonly join: (attempt: string, receiver: string) => string;
+  /** If the cargo has to work with given code: an attempt at the earlier exercise whose tests show whether it does. */
+  readonly trialOf?: (attempt: string, stub: string) => string | undefined;
 }
 
 export const CARRIES: readonly Carry[] = [
@@ -31,6 +35,7 @@ export const CARRIES: readonly Carry[] = [
     result: 'has your election from 06, in place of what was in the class Election',
     otherwise: 'go on with the given election',
     join: withElection,
+    trialOf,
   },
   {
     from: '11-replicated-log',
@@ -52,10 +57,9 @@ export function carryFrom({ id }: { readonly id: string }): Carry | undefined {
 }
 
 /**
- * The receiving exercise's new file. The caller has to check that the attempt is green, and otherwise refuse it with
- * `refuseRed`.
+ * The receiving exercise's new file, before any test has seen it.
  *
- * @throws Refusal if the attempt is unfinished or unusual
+ * @throws Refusal if the attempt is unfinished, or can't be taken apart
  */
 export function carried(carry: Carry, attempt: string, receiver: string): string {
   const [own, other] = [attempt, receiver].map((code) => code.replaceAll('\r\n', '\n')) as [
@@ -78,12 +82,4 @@ export function carried(carry: Carry, attempt: string, receiver: string): string
       from,
     );
   return code;
-}
-
-export function refuseRed({ from, otherwise }: Carry): never {
-  const number = from.slice(0, 2);
-  throw new Refusal(
-    `Your ${number} doesn't pass its tests, and its fault would be harder to find later. Mend it first, or ${otherwise}.`,
-    number,
-  );
 }

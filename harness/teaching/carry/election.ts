@@ -13,28 +13,24 @@ import { codeOf, type Declaration, FILE, isField, ownerOf, ownNameOf } from '../
 import { withStepsOf } from '../attempt/step-labels.ts';
 import { withImportsOf } from './imports.ts';
 import { Refusal } from './refusal.ts';
-import { LEFT_BEHIND, refuseUnusual, SHARED_FIELDS } from './unusual-election.ts';
 
 /** The log with another election. It loses what only its former election used. @throws Refusal */
 export function withElection(election: string, log: string): string {
   const before = new CodeFile(log);
-  const persist = before.named('Election.persist');
-  if (persist === undefined)
+  if (before.named('Election.persist') === undefined)
     throw new Refusal(
       'Your 11 has no class Election with the given persist. Put that back, or copy your steps by hand.',
       '11',
     );
   const receiver = new CodeFile(before.without(formerElectionIn(before)));
   const donor = new CodeFile(withFreeNames(withStepsOf('06', election), receiver));
-  const missing = STEPS.find((step) => donor.named(`Election.${step}`) === undefined);
+  const missing = CALLED_BY_LOG.find((step) => donor.named(`Election.${step}`) === undefined);
   if (missing !== undefined)
     throw new Refusal(
       `Your 06 has no method ${missing}, which the log calls. Go on with the given election, or rewrite the methods of its class by hand.`,
       '11',
     );
-  const used = electionIn(donor);
-  refuseUnusual(used, persist);
-  const moved = used.filter(({ name }) => receiver.named(name) === undefined);
+  const moved = electionIn(donor).filter(({ name }) => receiver.named(name) === undefined);
   return withImportsOf(donor, insert(donor, moved, receiver));
 }
 
@@ -142,21 +138,20 @@ function isGiven(declaration: Declaration): boolean {
 }
 
 const HEADING = formatHeading('Yours: the election from exercise 06');
-/** The methods of 06 that the log calls, or that the lesson names. */
-const STEPS = [
+const CALLED_BY_LOG = [
   'start',
   'resetElectionTimer',
   'onElectionTimeout',
   'seeTerm',
-  'isUpToDate',
   'handleRequestVote',
   'handleRequestVoteReply',
 ];
+/** The methods of 06 that the log calls, or that the lesson names. */
+const STEPS = [...CALLED_BY_LOG, 'isUpToDate'];
 /** The members that both exercises have, and whose version in 11 counts. */
 const MEMBERS_OF_LOG = new Set([
-  ...SHARED_FIELDS,
-  ...LEFT_BEHIND,
-  ...'persist log lastLogIndex lastLogTerm becomeLeader'.split(' '),
+  ...'currentTerm votedFor state persist log lastLogIndex lastLogTerm'.split(' '),
+  ...'becomeLeader onHeartbeatTimeout handleAppendEntries receive timeout'.split(' '),
 ]);
 /** The names outside that class that both exercises have, and whose version in 11 counts. */
 const GIVEN = new Set(

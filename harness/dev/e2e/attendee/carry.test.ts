@@ -48,13 +48,22 @@ test.each([
   ['unfinished', kata.read(ELECTION), stub, /06 isn't finished.* Next: npm test 06/],
   ['red', election.replace('&& isFree ', ''), stub, /06 doesn't pass.* Next: npm test 06/],
   [
+    'in an endless loop with the entries of 11',
+    election.replace(
+      'this.currentTerm += 1;',
+      'this.currentTerm += 1;\n    for (let term = this.log[0] ?? 0; term !== 0; ) term--;',
+    ),
+    stub,
+    /would fail 06's guarantee campaign: .* never finished.* Next: npm test 06/,
+  ],
+  [
     'at odds with the log',
     election,
     // This log relies on a change to the given election.
     solvedLog
       .replace('this.currentTerm += 1;', 'this.currentTerm += 1;\n    this.isReady = true;')
       .replace("if (this.state !== 'leader') {", 'if (!this.isReady) {'),
-    /your 11 would fail [\w-]+\..* Next: npm test 11/,
+    /your 11 would fail [\w-]+: .* Next: npm test 11/,
   ],
 ])('an election that is %s changes no file', async (_, attempt, log, sentence) => {
   kata.writeForTest(ELECTION, attempt);

@@ -1,9 +1,18 @@
 // The page's way of `npm run reset NN -- --carry`.
-import { type Carry, carried, carryInto, refuseRed } from '../../../../teaching/carry/carry.ts';
+import { type Carry, carryInto } from '../../../../teaching/carry/carry.ts';
 import { Refusal } from '../../../../teaching/carry/refusal.ts';
-import type { PageExercise } from '../exercise.ts';
+import {
+  type JudgeCode,
+  type JudgedCode,
+  type JudgedGuarantee,
+  testedCarry,
+} from '../../../../teaching/carry/tested-carry.ts';
+import { findStubOf, type PageExercise, shortNameOf } from '../exercise.ts';
+import { judgeCode } from '../judge/judge-code.ts';
 import { exercises } from '../page-data.ts';
 import { AttemptDraft } from './draft.ts';
+import { isAllGreen, numberedText, outcomesInOrder, type State } from './state.ts';
+import { TIMEOUT_MS } from './update.ts';
 
 interface CarryOnPage {
   readonly carry: Carry;
@@ -17,19 +26,70 @@ export function carryOnPage(carry: Carry | undefined): CarryOnPage | undefined {
   return carry && from && into && { carry, from, into };
 }
 
-/** The new text of the exercise with this id, unless the code is refused, and a sentence that says what has happened. */
-export function tryToCarry(
+/**
+ * The new text of the exercise with this id, unless the code is refused, and a sentence that says what has happened.
+ *
+ * @param shown the exercise in the editor, whose tests needn't run again if they're green
+ * @param say gets a sentence whenever other tests begin
+ */
+export async function tryToCarry(
   id: string,
-  readFile: (exercise: PageExercise) => { code: string; isGreen: boolean },
-): { into: PageExercise; text?: string; sentence: string } {
+  shown: State,
+  say: (sentence: string) => void,
+): Promise<{ into: PageExercise; text?: string; sentence: string }> {
   const { carry, from, into } = carryOnPage(carryInto({ id })) as CarryOnPage;
-  const { code, isGreen } = readFile(from);
+  const readFiles = () => [from, into].map((each) => new AttemptDraft(each).text);
+  const [text = '', own = ''] = readFiles();
+  const attempt = numberedText({ exercise: from, text });
+  const files = { attempt, receiver: into.storeOnALog ?? own, stub: findStubOf(into, own) };
+  const judge: JudgeCode = async (asked, code) => {
+    const exercise = asked === from.id ? from : into;
+    const isShown = exercise === shown.exercise && code === numberedText(shown);
+    if (isShown && isAllGreen(shown)) return { isGreen: true, outcomes: outcomesInOrder(shown) };
+    return judgeOnPage(exercise, code);
+  };
   try {
-    const text = carried(carry, code, into.storeOnALog ?? new AttemptDraft(into).text);
-    if (!isGreen) refuseRed(carry);
-    return { into, text, sentence: `This file now ${carry.result}.` };
+    const carried = await testedCarry(carry, files, judge, say);
+    const [textNow, ownNow] = readFiles();
+    if (textNow !== text || ownNow !== own) return { into, sentence: CHANGED_MEANWHILE };
+    return { into, text: carried, sentence: `This file now ${carry.result}.` };
   } catch (error) {
     if (error instanceof Refusal) return { into, sentence: error.message };
     throw error;
   }
 }
+
+/** @throws Refusal if the tests didn't get to a verdict */
+async function judgeOnPage(exercise: PageExercise, code: string): Promise<JudgedCode> {
+  const { outcomes, end } = await judgeCode(exercise, code, TIMEOUT_MS);
+  const number = shortNameOf(exercise);
+  if (end.kind === 'worker failed') throw new Refusal(end.sentence, number);
+  if (end.kind === 'stuck')
+    throw new Refusal(
+      `We stopped your code, because ${end.id || 'loading it'} in ${number} took far too long. Look for a loop that never ends.`,
+      number,
+    );
+  if (end.kind === 'unreadable')
+    return {
+      isGreen: false,
+      outcomes: exercise.promises.map((each) => unloadable(each, end.sentence)),
+    };
+  return { isGreen: outcomes.every(({ verdict }) => verdict === 'holds'), outcomes };
+}
+
+/** As in the terminal, code that can't be loaded fails each guarantee. */
+function unloadable(
+  { id, promise }: PageExercise['promises'][number],
+  sentence: string,
+): JudgedGuarantee {
+  return {
+    id,
+    promise,
+    verdict: 'error',
+    story: '',
+    failure: { kind: 'error', promise, sentence },
+  };
+}
+
+const CHANGED_MEANWHILE =
+  "Your code has changed while the tests ran, so it wasn't carried. Try again.";

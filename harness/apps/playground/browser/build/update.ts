@@ -374,4 +374,4 @@ const NO_STEP = "There's no todo left.";
 /** After the last key: when to run the tests, and when to say something. In an outage, people change only a word. */
 const [PAUSE_MS, CALM_MS, OUTAGE_CALM_MS] = [100, 300, 200];
 /** The time limits for hangs that counting loops doesn't stop. Judging an outage normally takes a tenth of a second. */
-const [TIMEOUT_MS, OUTAGE_TIMEOUT_MS] = [60_000, 10_000];
+export const [TIMEOUT_MS, OUTAGE_TIMEOUT_MS] = [60_000, 10_000];

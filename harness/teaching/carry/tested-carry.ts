@@ -1,0 +1,95 @@
+// Decides by running tests whether code is carried. The terminal and the page each bring their own way to run them.
+import { failureFactsOf } from '../../engine/counterexample/failure-facts.ts';
+import type { Outcome } from '../guarantee/judge.ts';
+import { type Carry, carried } from './carry.ts';
+import { Refusal } from './refusal.ts';
+
+export interface CarriedFiles {
+  /** The finished attempt at the earlier exercise. */
+  readonly attempt: string;
+  /** The code that receives it. */
+  readonly receiver: string;
+  /** The receiving exercise's stub, with the given code that the receiver began with. */
+  readonly stub: string;
+}
+
+/** Judges some code as the attempt at the exercise with this id, in a worker. */
+export type JudgeCode = (id: string, code: string) => Promise<JudgedCode>;
+
+export interface JudgedCode {
+  readonly isGreen: boolean;
+  readonly outcomes: readonly JudgedGuarantee[];
+}
+
+export type JudgedGuarantee = Pick<
+  Outcome,
+  'id' | 'promise' | 'verdict' | 'shownBy' | 'story' | 'failure'
+>;
+
+/**
+ * The receiving exercise's new file.
+ *
+ * @param say gets a sentence whenever other tests begin
+ * @throws Refusal if the attempt is unfinished or red, or wouldn't work in its new place
+ */
+export async function testedCarry(
+  carry: Carry,
+  { attempt, receiver, stub }: CarriedFiles,
+  judge: JudgeCode,
+  say: (sentence: string) => void,
+): Promise<string> {
+  const { cargo, otherwise } = carry;
+  const [from, into] = [carry.from.slice(0, 2), carry.into.slice(0, 2)];
+  const code = carried(carry, attempt, receiver);
+  say(`Testing your ${from} before it's carried …`);
+  if (!(await judge(carry.from, attempt)).isGreen)
+    throw new Refusal(
+      `Your ${from} doesn't pass its tests, and its fault would be harder to find later. Mend it first, or ${otherwise}.`,
+      from,
+    );
+  if (carry.trialOf === undefined) return code;
+
+  say(`Testing your ${cargo} with the code of ${into} …`);
+  const after = await judge(carry.into, code);
+  // A finished file needs no trial, and its author may have changed the given code so that it fits.
+  if (after.isGreen) return code;
+
+  const trial = carry.trialOf(attempt.replaceAll('\r\n', '\n'), stub.replaceAll('\r\n', '\n'));
+  const clash = trial && firstFailure((await judge(carry.from, trial)).outcomes);
+  if (clash)
+    throw new Refusal(
+      `Your ${cargo} passes in ${from}, but with the given code of ${into}, it would fail ${from}'s guarantee ${describe(clash)}\n\n${WHAT_STAYS_BEHIND} Compare them with yours, and change your ${from} so that it works with both. Or ${otherwise}.`,
+      from,
+    );
+
+  const redAfter = after.outcomes.filter(isRed);
+  const before = redAfter.length === 0 ? [] : (await judge(carry.into, receiver)).outcomes;
+  const harm = firstFailure(
+    redAfter.filter(({ id }) => !before.some((each) => each.id === id && isRed(each))),
+  );
+  if (harm !== undefined)
+    throw new Refusal(
+      `With your ${cargo}, your ${into} would fail ${describe(harm)}\n\nCopy one method at a time by hand to see why, or ${otherwise}.`,
+      into,
+    );
+  return code;
+}
+
+/** The failure to tell of. One that has a run of its own says more than one that follows from it, or isn't decided. */
+function firstFailure(outcomes: readonly JudgedGuarantee[]): JudgedGuarantee | undefined {
+  const failures = outcomes.filter(({ verdict }) => verdict !== 'holds');
+  return failures.find((each) => isRed(each) && each.shownBy === undefined) ?? failures[0];
+}
+
+function isRed({ verdict }: JudgedGuarantee): boolean {
+  return verdict === 'violated' || verdict === 'error';
+}
+
+function describe(failure: JudgedGuarantee): string {
+  const { sentence } = failureFactsOf(failure);
+  const whole = /[.!?]$/.test(sentence) ? sentence : `${sentence}.`;
+  return `${failure.id}: "${failure.promise}" In one run, this happened: ${whole}`;
+}
+
+const WHAT_STAYS_BEHIND =
+  'Only start and steps 1 and 3 to 7 are carried. In 11, persist, becomeLeader, the heartbeats, receive and timeout are given, and so are the fields currentTerm, votedFor, state and log.';
