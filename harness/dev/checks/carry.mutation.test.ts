@@ -28,6 +28,11 @@ const REFUSED = {
 const LAST_VOTE = 'if (2 * this.votes.size > this.everyone.length) this.becomeLeader();';
 const GRANTING = 'this.votedFor = request.candidateId;\n      this.persist();';
 const SAVING = "this.disk.write('termAndVote', { currentTerm, votedFor });";
+const PERSIST_TAKES_VOTE: Edit = [
+  'persist(): void {',
+  'persist(vote = this.votedFor): void {\n    this.votedFor = vote;',
+];
+const PASSES_VOTE: Edit = [GRANTING, 'this.persist(request.candidateId);'];
 
 /** Further right answers to 06, each of which relies on a part of its file that isn't carried. */
 const CLASHES: readonly (readonly [title: string, reason: string, ...edit: Edit[]])[] = [
@@ -54,8 +59,8 @@ const CLASHES: readonly (readonly [title: string, reason: string, ...edit: Edit[
   [
     'lets persist set its vote',
     "06's guarantee first-come-first-served",
-    ['persist(): void {', 'persist(vote = this.votedFor): void {\n    this.votedFor = vote;'],
-    [GRANTING, 'this.persist(request.candidateId);'],
+    PERSIST_TAKES_VOTE,
+    PASSES_VOTE,
   ],
   [
     'saves its vote under a key that 11 never reads',
@@ -106,11 +111,9 @@ describe('an election that is carried into 11', async () => {
   });
 
   test('is carried into a finished log whose given code was changed to fit it', async () => {
-    const [, , ...edit] = CLASHES[0]!;
-    const own = solutionOf(log).replace("this.cancelTimer('election');", '');
-    await expect(carry(edited(...edit), own)).resolves.toContain(
-      'return this.resetElectionTimer()',
-    );
+    const own = applyMistake(solutionOf(log), { edit: [PERSIST_TAKES_VOTE] });
+    const attempt = edited(PERSIST_TAKES_VOTE, PASSES_VOTE);
+    await expect(carry(attempt, own)).resolves.toContain(PASSES_VOTE[1]);
   });
 
   test('is tried with the given code of the release that its 11 began with', async () => {

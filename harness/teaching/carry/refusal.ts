@@ -4,7 +4,7 @@ export class Refusal extends Error {
   readonly exercise: string;
 
   constructor(sentences: string, exercise: string) {
-    super(`${sentences} Nothing was changed.`);
+    super(`${sentences}\nNothing was changed.`);
     this.exercise = exercise;
   }
 }
