@@ -67,12 +67,12 @@ const CLASHES: readonly (readonly [title: string, reason: string, ...edit: Edit[
     "06's guarantee vote-survives-crash",
     [
       "this.disk.read<TermAndVote>('termAndVote')?.votedFor",
-      'this.disk.read<ProcessId>(`vote ${this.currentTerm}`)',
+      "this.disk.read<ProcessId>('vote ' + this.currentTerm)",
     ],
-    [SAVING, `if (votedFor) this.disk.write(\`vote \${currentTerm}\`, votedFor);\n    ${SAVING}`],
+    [SAVING, `if (votedFor) this.disk.write('vote ' + currentTerm, votedFor);\n    ${SAVING}`],
     [
       GRANTING,
-      'this.votedFor = from;\n      this.disk.write(`vote ${this.currentTerm}`, from);\n      this.disk.flush();',
+      "this.votedFor = from;\n      this.disk.write('vote ' + this.currentTerm, from);\n      this.disk.flush();",
     ],
   ],
   [

@@ -26,17 +26,41 @@ export function carryOnPage(carry: Carry | undefined): CarryOnPage | undefined {
   return carry && from && into && { carry, from, into };
 }
 
+/** The new text of the receiving exercise, unless the code is refused, and a sentence that says what has happened. */
+interface CarryResult {
+  readonly into: PageExercise;
+  readonly text?: string;
+  readonly sentence: string;
+}
+
+let isCarrying = false;
+
 /**
- * The new text of the exercise with this id, unless the code is refused, and a sentence that says what has happened.
+ * Tests code for the exercise with this id. There's no result for a second click, nor for somebody who has gone to
+ * another exercise or stage meanwhile, and mustn't be fetched back.
  *
  * @param shown the exercise in the editor, whose tests needn't run again if they're green
- * @param say gets a sentence whenever other tests begin
+ * @param note shows which tests are running
  */
-export async function tryToCarry(
+export async function carryWhileHere(
+  id: string,
+  shown: State,
+  note: (sentence: string) => void,
+): Promise<CarryResult | undefined> {
+  if (isCarrying) return undefined;
+  isCarrying = true;
+  const { hash } = location;
+  const say = (sentence: string) => note(location.hash === hash ? sentence : '');
+  const result = await tryToCarry(id, shown, say).finally(() => (isCarrying = false));
+  note('');
+  return location.hash === hash ? result : undefined;
+}
+
+async function tryToCarry(
   id: string,
   shown: State,
   say: (sentence: string) => void,
-): Promise<{ into: PageExercise; text?: string; sentence: string }> {
+): Promise<CarryResult> {
   const { carry, from, into } = carryOnPage(carryInto({ id })) as CarryOnPage;
   const readFiles = () => [from, into].map((each) => new AttemptDraft(each).text);
   const [text = '', own = ''] = readFiles();
