@@ -154,6 +154,7 @@ export default mistakes({
   'waits until its whole log is committed': {
     edit: [OWN_TERM, 'if (this.commitIndex < this.log.length) return;'],
     breaks: 'one-at-a-time',
+    breaksNoOther: true,
     lesson:
       "That's safe, but a busy leader always has uncommitted writes. So its members would never change.",
   },
@@ -260,5 +261,31 @@ export default mistakes({
     breaks: 'steps-down',
     lesson:
       'A server can restart, and win again while its removal is open. Then its no-op commits that removal.',
+  },
+  'stops waiting for a change after a minute': {
+    edit: [
+      [FIELDS, `${FIELDS}\n  changedAt = Infinity;`],
+      [
+        WAITS,
+        `${LEADS}\n    if (this.isChanging() && this.now() - this.changedAt < 60_000) return;`,
+      ],
+      [APPENDS, `this.changedAt = this.now();\n    ${APPENDS}`],
+    ],
+    breaks: 'one-at-a-time',
+    lesson:
+      "A change that takes long hasn't failed. It's still in the log, and may be committed at any moment.",
+  },
+  'waits ten seconds at most for a commit of its own term': {
+    edit: [
+      [FIELDS, `${FIELDS}\n  firstAskedAt: Record<number, number> = {};`],
+      [
+        OWN_TERM,
+        `const waitedMs = this.now() - (this.firstAskedAt[this.currentTerm] ??= this.now());
+    if (waitedMs < 10_000) ${OWN_TERM}`,
+      ],
+    ],
+    breaks: 'growing',
+    lesson:
+      "An old leader's change doesn't expire. Only a commit in the new term keeps that leader from winning again.",
   },
 });
