@@ -6,10 +6,11 @@ import { answersRequests, confirmsSteps, ownerServes } from './obligations.ts';
 drawnAs(formatter);
 
 // The names in quotes are invariants: `countsOnce` is in the test file, and the others are in invariants.ts.
+// obligations.ts asks whether `servesOtherShards` is judged.
 gradedBy({
   'own-shards': { explains: ['oneOwner', 'countsOnce', ownerServes, answersRequests] },
   retry: { explains: ['countsOnce', 'ownerKeepsData', answersRequests] },
-  freeze: { explains: ['oneOwner', 'ownerKeepsData', ownerServes] },
+  freeze: { explains: ['oneOwner', 'ownerKeepsData', ownerServes], judges: ['servesOtherShards'] },
   install: { explains: ['countsOnce', 'ownerKeepsData', ownerServes] },
   'there-and-back': { explains: ['oneOwner', 'countsOnce', 'ownerKeepsData', ownerServes] },
   'retry-after-move': { explains: ['countsOnce'] },

@@ -2,6 +2,7 @@
 import {
   hangs,
   impossible,
+  LEAP_MS,
   type ProcessId,
   restarts,
   type Run,
@@ -10,6 +11,7 @@ import {
 } from '#harness';
 import { controller, type Message, type ShardId, shardOf } from '../moving-a-shard.ts';
 import { CONFIRMATION, type Controller, FIRST_OWNERS, KEYS, type StepName } from './cluster.ts';
+import { isPauseExcused } from './obligations.ts';
 import { countersOnDisk, type State } from './state.ts';
 
 type Shards = Run<Message, State>;
@@ -33,9 +35,13 @@ export const verbs = [
         run.until(() => find() ?? news.last('crash'));
         const answer = find();
         const observed = answer?.type === 'reply' ? `replies ${answer.value}` : 'refuses';
+        const isPaused = answer?.type === 'wrong-server' && cell.startsWith('replies');
+        // The table's later cells count on this request, so it ends here.
+        if (isPaused && isPauseExcused(run.history, server)) return false;
         run.expect(server, cell, answer ? observed : 'is silent');
         if (answer) run.arrive(answer);
       }
+      return true;
     },
   ),
 
@@ -63,7 +69,7 @@ export const verbs = [
   verb('{who} cleans up', (run, { who }) => cleanUp(run, who)),
 ];
 
-/** No more faults: the controller gets through all steps that are left, and the old copies go. @throws Broken */
+/** No more faults: the controller gets through all steps that are left, and the old copies go, however slowly. @throws Broken */
 export function finish(run: Shards): void {
   let tries = 0;
   while (controllerOf(run).open.length > 0) {
@@ -74,17 +80,24 @@ export function finish(run: Shards): void {
     if (tries === MAX_TRIES) hangs(run, id, `${never}, although it got it ${tries} times.`);
   }
   for (const id of run.history.members)
-    if (run.history.last('got drop', { by: id })) cleanUp(run, id);
+    if (run.history.last('got drop', { by: id })) cleanUp(run, id, KEYS.length);
 }
 
-/** Soon, a server's disk must name no counter of a shard that has left. A restart must not change that. */
-function cleanUp(run: Shards, id: ProcessId): void {
+/**
+ * Soon, a server's disk must name no counter of a shard that has left. A restart must not change that.
+ *
+ * @param extraDays how much longer than the lesson's limit the server may take
+ */
+function cleanUp(run: Shards, id: ProcessId, extraDays = 0): void {
   const leftover = () => {
     const { state } = run.history;
     return countersOnDisk(state, id).find((key) => state.shards[shardOf(key)].owner !== id);
   };
   const expectClean = (why: string) => {
-    if (run.until(() => !leftover(), CLEAN_UP_MS, id)) return;
+    for (let day = 0; day <= extraDays; day++) {
+      if (day > 0) run.leap(LEAP_MS.days);
+      if (run.until(() => !leftover(), CLEAN_UP_MS, id)) return;
+    }
     const shard = `shard ${shardOf(leftover()!)}`;
     hangs(
       run,

@@ -5,6 +5,7 @@ const INSTALLS = "this.state.shards[shard] = { status: 'serving', data, move };"
 const DELETES = "this.state.shards[shard] = { status: 'absent', data: noData(), move };";
 const STARTS = "this.state = this.disk.read<typeof this.state>('state') ?? this.state;";
 const SAVES = "this.disk.write('state', this.state);\n    this.disk.flush();";
+const CLASS = 'export class Server extends Process<Message> {';
 const FIRST_HANDLER = '  /** TODO 1';
 
 export default alsoRight(
@@ -69,20 +70,22 @@ ${FIRST_HANDLER}`,
     "flushes in groups, and holds its answers back until then, like PostgreSQL's group commit": [
       [SAVES, "this.disk.write('state', this.state);"],
       [
-        FIRST_HANDLER,
-        `  outbox: [ProcessId, Message][] = [];
+        CLASS,
+        `abstract class GroupCommit extends Process<Message> {
+  outbox: [ProcessId, Message][] = [];
 
   protected override send(to: ProcessId, message: Message): void {
     if (this.outbox.length === 0) this.setTimer('flush', 5);
     this.outbox.push([to, structuredClone(message)]);
   }
 
-  override timeout(): void {
+  override timeout(_timer: string): void {
     this.disk.flush();
     for (const [to, message] of this.outbox.splice(0)) super.send(to, message);
   }
+}
 
-${FIRST_HANDLER}`,
+export class Server extends GroupCommit {`,
       ],
     ],
   },

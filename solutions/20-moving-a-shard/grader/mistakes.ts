@@ -75,6 +75,7 @@ export default mistakes({
       "const isMoving = Object.values(this.state.shards).some((each) => each.status === 'frozen');\n    if (status !== 'serving' || isMoving)",
     ],
     breaks: 'freeze',
+    breaksNoOther: true,
     lesson:
       'Shards exist so that a move only stops a part of the data. In RethinkDB, resharding one table made another one unavailable: https://github.com/rethinkdb/rethinkdb/issues/1751',
   },
@@ -99,6 +100,7 @@ export default mistakes({
       [
         FIRST_HANDLER,
         `  override timeout(shard: string): void {
+    if (!(shard in this.state.shards)) return super.timeout(shard);
     const mine = this.state.shards[shard as ShardId];
     if (mine.status === 'frozen') mine.status = 'serving';
     this.save();
@@ -235,6 +237,7 @@ ${FIRST_HANDLER}`,
       [
         FIRST_HANDLER,
         `  override timeout(shard: string): void {
+    if (!(shard in this.state.shards)) return super.timeout(shard);
     const mine = this.state.shards[shard as ShardId];
     if (mine.status === 'absent') mine.move = 0;
     this.save();
@@ -246,5 +249,78 @@ ${FIRST_HANDLER}`,
     breaks: 'there-and-back',
     lesson:
       'Nothing limits how late a message can be. A tombstone is one number for each shard, so keep it.',
+  },
+  'deletes in the background, even if the shard has come back by then': {
+    edit: [
+      [DELETES, `this.state.shards[shard].status = 'absent';\n      this.setTimer(shard, 900);`],
+      [
+        '?? this.state;',
+        `?? this.state;
+    for (const [id, { status, data }] of Object.entries(this.state.shards))
+      if (status === 'absent' && Object.keys(data.counters).length > 0) this.setTimer(id, 900);`,
+      ],
+      [
+        FIRST_HANDLER,
+        `  override timeout(shard: string): void {
+    if (!(shard in this.state.shards)) return super.timeout(shard);
+    this.state.shards[shard as ShardId].data = noData();
+    this.save();
+  }
+
+${FIRST_HANDLER}`,
+      ],
+    ],
+    breaks: 'there-and-back',
+    lesson:
+      'A deletion that runs later is as late as a delayed drop. It has to look again whether this is still the old copy.',
+  },
+  'flushes in groups, but repeats a saved reply at once': {
+    edit: [
+      ['    this.disk.flush();\n', ''],
+      [
+        'if (value === undefined) {',
+        "if (value !== undefined) return super.send(client, { type: 'reply', seq, value });\n    if (value === undefined) {",
+      ],
+      [
+        FIRST_HANDLER,
+        `  unsent: [ProcessId, Message][] = [];
+
+  protected override send(to: ProcessId, message: Message): void {
+    if (this.unsent.push([to, structuredClone(message)]) === 1) this.setTimer('flush', 5);
+  }
+
+  override timeout(): void {
+    this.disk.flush();
+    for (const [to, message] of this.unsent.splice(0)) super.send(to, message);
+  }
+
+${FIRST_HANDLER}`,
+      ],
+    ],
+    breaks: 'every-order',
+    lesson:
+      'A retry can arrive before the flush. Its reply confirms the write just as the first one does, so it has to wait, too.',
+  },
+  'deletes old copies once an hour': {
+    edit: [
+      [
+        DELETES,
+        "this.state.shards[shard].status = 'absent';\n      this.setTimer('sweep', 3_600_000);",
+      ],
+      ['?? this.state;', "?? this.state;\n    this.setTimer('sweep', 3_600_000);"],
+      [
+        FIRST_HANDLER,
+        `  override timeout(timer: string): void {
+    if (timer !== 'sweep') return super.timeout(timer);
+    for (const each of Object.values(this.state.shards)) if (each.status === 'absent') each.data = noData();
+    this.save();
+  }
+
+${FIRST_HANDLER}`,
+      ],
+    ],
+    breaks: 'drop',
+    breaksNoOther: true,
+    lesson: "That's safe, but the operator who moves a shard off a full disk needs the space now.",
   },
 });
