@@ -5,6 +5,7 @@ import {
   fuzzing,
   liveness,
   notesIn,
+  optional,
   property,
   Protocol,
   row,
@@ -17,6 +18,7 @@ import { invariants } from './checks/invariants.ts';
 import {
   confirmsSnapshot,
   cutsItsLog,
+  savesSnapshot,
   sendsWhatIsNeeded,
   sendsWhatItHas,
 } from './checks/obligations.ts';
@@ -118,7 +120,7 @@ function withSteps(steps: number) {
     state: { initial, next },
     invariants: all,
     rules: [sendsWhatItHas, sendsWhatIsNeeded],
-    obligations: steps < 4 ? [cutsItsLog] : [cutsItsLog, confirmsSnapshot],
+    obligations: [savesSnapshot, optional(cutsItsLog), ...(steps < 4 ? [] : [confirmsSnapshot])],
     verbs,
     roles,
     variants,
@@ -305,7 +307,7 @@ example(
     s2 campaigns       ·          ·          votes
     s2 sends           entries                          they don't fit
     s2 sends           unheard                          the logs agree up to 5, and no further
-    s2 sends           snapshot                         the same one again
+    s1 gets the snapshot                                the same one again
     all catch up`),
   raft.schedule(`
                        s1         s2         s3
@@ -318,6 +320,13 @@ example(
     1 year later
     s3 gets the first snapshot
     s3 restarts
+    all catch up`),
+  raft.schedule(`
+                       s1         s2         s3
+    s1 writes 4        ·          entries
+    s1 compacts
+    s1 sends           ·          ·          delayed
+    s3 gets the snapshot, and times out                 it may have to wait for the next leader's
     all catch up`),
 );
 
@@ -363,6 +372,20 @@ example(
     s1 writes 1        ·          ·          entries
     s1 writes 1        ·          ·          entries    s3 has applied 6, and has cut nothing
     s3 gets the snapshot
+    all catch up`),
+  raft.schedule(`
+                       s1         s2         s3
+    s1 writes 4        ·          delayed    delayed
+    s2 gets the entries
+    s1 compacts
+    s1 sends           ·          ·          delayed    the snapshot up to 5
+    s3 gets the entries
+    s1 writes 1        ·          entries
+    s1 sends           ·          ·          delayed    entry 6, which is committed
+    s3 compacts                                         in the background, these three rows may overlap
+    s3 gets the snapshot
+    s3 gets the entries
+    s3 restarts
     all catch up`),
   raft.schedule(`
                        s1         s2         s3

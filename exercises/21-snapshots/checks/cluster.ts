@@ -1,6 +1,6 @@
 // Who takes part in a run: three of the attendee's Raft servers, which note their state for the invariants after each
 // step. Clients aren't processes here: `write` and `remove` append their commands at the leader.
-import type { ProcessId } from '#harness';
+import { GRACE_MS, type ProcessId } from '#harness';
 import { RaftServer } from '../snapshots.ts';
 import type { Command, Log, Message, Snapshot, Store } from '../snapshots.ts';
 
@@ -31,6 +31,12 @@ function noted(server: RaftServer, does: Noted['does']): Noted {
   return { does, term, applied, log, values, replies };
 }
 
+/** The applied entries that a log may keep for a slow follower, as the lesson says. */
+export const MAX_KEPT = 3;
+
+/** Whether a timer is one to which a server has left some work, such as saving a snapshot. */
+export const isDeferred = (_timer: string, ms: number) => ms <= GRACE_MS;
+
 /** The step of the exercise in which the attendee writes each of these methods. */
 const STEP = { recover: 2, catchUp: 3, onSnapshot: 4 };
 
@@ -40,6 +46,9 @@ const STEP = { recover: 2, catchUp: 3, onSnapshot: 4 };
  */
 export function serverWith(steps: number) {
   return class Server extends RaftServer {
+    /** The running timers for which `isDeferred` is true. */
+    deferredTimers: readonly string[] = [];
+
     override start(): void {
       const isNew = this.currentTerm === 0;
       if (steps >= STEP.recover) super.start();
@@ -54,7 +63,8 @@ export function serverWith(steps: number) {
     }
 
     override catchUp(follower: ProcessId, next: number): void {
-      if (steps >= STEP.catchUp) super.catchUp(follower, next);
+      this.cutLongLog();
+      if (steps >= STEP.catchUp) this.notingChanges(() => super.catchUp(follower, next));
       else this.sendEntries(follower, Math.max(next, this.log.offset + 1));
     }
 
@@ -81,11 +91,53 @@ export function serverWith(steps: number) {
       this.noteForChecks(does, `${does} up to`);
     }
 
+    override timeout(timer: string): void {
+      this.deferredTimers = this.deferredTimers.filter((each) => each !== timer);
+      this.notingChanges(() => super.timeout(timer));
+    }
+
+    protected override setTimer(timer: string, ms: number): void {
+      const others = this.deferredTimers.filter((each) => each !== timer);
+      this.deferredTimers = isDeferred(timer, ms) ? [...others, timer].toSorted() : others;
+      super.setTimer(timer, ms);
+    }
+
+    protected override cancelTimer(timer: string): void {
+      this.deferredTimers = this.deferredTimers.filter((each) => each !== timer);
+      super.cancelTimer(timer);
+    }
+
+    /**
+     * A leader that keeps more entries than the lesson allows would hardly ever send a snapshot, so steps 3 and 4 would go
+     * untested. Unless it's still at work, its log is therefore cut for it.
+     */
+    private cutLongLog(): void {
+      if (this.deferredTimers.length > 0 || this.lastApplied - this.log.offset <= MAX_KEPT) return;
+      const saved = this.disk.read<Snapshot>('snapshot')?.index ?? 0;
+      const index = Math.min(saved, this.lastApplied) - MAX_KEPT;
+      if (!(index > this.log.offset)) return;
+      this.note(`the tests cut its log up to ${index}`);
+      this.disk.flush();
+      this.cutLog(index);
+    }
+
+    /** Runs a step that may finish an install or a compaction in the background, and notes the state if it has. */
+    private notingChanges(step: () => void): void {
+      const { lastApplied, values, replies, log } = this;
+      step();
+      if (lastApplied !== this.lastApplied || values !== this.values || replies !== this.replies)
+        this.noteForChecks('installs', 'is at entry');
+      else if (log !== this.log)
+        this.note(`has cut up to ${this.log.offset}`, noted(this, 'compacts'));
+    }
+
     private noteForChecks(does: Noted['does'], words: string): void {
       this.note(`${words} ${this.lastApplied}`, noted(this, does));
     }
   };
 }
+
+export type Server = InstanceType<ReturnType<typeof serverWith>>;
 
 export const KEYS = ['a', 'b', 'c'];
 

@@ -1,10 +1,22 @@
 // The steps that verbs are made of. In a schedule, the network holds every message until one of these delivers it.
 // In a row, `who` acts, and `answers` has the cells by server. `news` is a view of the history from some moment on, which
 // grows as the run goes on.
-import { type Fact, hangs, impossible, list, type PlayedRow, type ProcessId } from '#harness';
+import {
+  declareRules,
+  type Fact,
+  hangs,
+  impossible,
+  isJudged,
+  LEAP_MS,
+  list,
+  type PlayedRow,
+  type ProcessId,
+} from '#harness';
 import { type Message, type RaftServer, termIn } from '../snapshots.ts';
 import { heartbeat, servers } from './cluster.ts';
-import { endOf, type SnapshotRun, termOf } from './state.ts';
+import { endOf, type SnapshotRun, termLedBy, termOf } from './state.ts';
+
+declareRules({ optional: ['resendsSoon'] });
 
 /** A cell: the message stays on its way. */
 export const DELAYED = 'delayed';
@@ -32,7 +44,7 @@ export function actAndReplicate(
   act?: (server: RaftServer) => void,
 ): void {
   const { who, answers } = row;
-  if (termLedBy(run, who) === undefined) impossible(`${who} doesn't lead`);
+  if (termLedBy(run.history, who) === undefined) impossible(`${who} doesn't lead`);
   const followers = [...answers.keys()].filter((id) => id !== who);
   const news = run.history.since({ index: run.trace.length - 1 });
   const waiting = () => followers.filter((id) => sentTo(id, news).length === 0);
@@ -40,12 +52,15 @@ export function actAndReplicate(
     act?.(server);
     heartbeat(server, followers);
   });
-  const isDone = () => termLedBy(run, who) === undefined || waiting().length === 0;
+  const isDone = () => termLedBy(run.history, who) === undefined || waiting().length === 0;
   for (let beats = 1; !isDone(); beats++) {
-    if (beats === MAX_SILENT_BEATS) {
+    // Where a longer pause is allowed, the leader gets as many heartbeats again, a minute apart.
+    const isLate = beats >= MAX_SILENT_BEATS;
+    if (isLate && (isJudged('resendsSoon') || beats === 2 * MAX_SILENT_BEATS)) {
       const sentence = `${who} sent ${list(waiting())} nothing in ${beats} heartbeats.`;
       hangs(run, who, `${sentence} Its last message may have been lost, so it has to send again.`);
     }
+    if (isLate) run.leap(LEAP_MS.minutes);
     if (run.until(isDone, HEARTBEAT_MS, who)) break;
     const silent = waiting();
     callServer(run, who, 'heartbeat', (server) => heartbeat(server, silent));
@@ -81,16 +96,10 @@ export function campaign(run: SnapshotRun, who: ProcessId, voters: readonly Proc
   for (const sent of news.all('Campaign')) if (voters.includes(sent.peer)) deliver(run, sent);
 }
 
-/** The term that a server takes itself to lead. */
-function termLedBy(run: SnapshotRun, by: ProcessId): number | undefined {
-  const term = termOf(run.history, by);
-  return run.history.sinceCrashOf(by).last('note', { by, text: `leads term ${term}` }) && term;
-}
-
 /** The leader of the highest term, if it has one. */
 export function leaderOf(run: SnapshotRun): ProcessId | undefined {
   const top = Math.max(...servers.map((id) => termOf(run.history, id)));
-  return servers.find((id) => termLedBy(run, id) === top);
+  return servers.find((id) => termLedBy(run.history, id) === top);
 }
 
 /** A server that all others would vote for. */

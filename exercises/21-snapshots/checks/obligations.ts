@@ -1,10 +1,23 @@
 // What a server still owes (obligations), and what the lesson forbids although it isn't unsafe (rules). Each function
 // gets a fact and the history, and returns a sentence if it objects.
 // A fact is an event at the server `by`, and `peer` is a message's other end. A log has been cut up to its `offset`.
-import { type SnapshotRule, termOf } from './state.ts';
+import { declareRules, GRACE_MS, isJudged, type ProcessId, simulate } from '#harness';
+import type { RaftServer } from '../snapshots.ts';
+import { heartbeat, MAX_KEPT, serverWith, write } from './cluster.ts';
+import { type SnapshotRule, termLedBy, termOf } from './state.ts';
 
-/** The applied entries that a log may keep for a slow follower, as the lesson says. */
-const MAX_KEPT = 3;
+declareRules({ optional: ['avoidsNeedlessSnapshots'] });
+
+/** Obligation: a leader that's asked to compact saves a snapshot. Without one, there would be nothing to test. */
+export const savesSnapshot: SnapshotRule = (fact, history) => {
+  if (fact.type !== 'call' || fact.label !== 'compacts') return;
+  const { by } = fact;
+  const applied = history.stateBefore(fact).applied[by]!;
+  const saved = history.state.flushed[by]!.snapshot.index;
+  if (applied - saved <= MAX_KEPT || termLedBy(history, by) === undefined) return;
+  const has = saved === 0 ? "nothing under 'snapshot'" : `only a snapshot up to ${saved}`;
+  return [`${by} was asked to compact at entry ${applied}, but it has flushed ${has}.`];
+};
 
 /** Obligation: a server that's asked to compact removes the applied entries from its log on disk. */
 export const cutsItsLog: SnapshotRule = (fact, history) => {
@@ -19,6 +32,29 @@ export const cutsItsLog: SnapshotRule = (fact, history) => {
     `${by} was asked to compact, but the log on its disk still has ${kept} entries that it has applied. It may keep ${MAX_KEPT}, even if a follower needs more.`,
   ];
 };
+
+let isLogKeptShort: boolean | undefined;
+
+/**
+ * Whether the attempt cuts its log when nothing goes wrong. One that doesn't has chosen to keep more, and only fails
+ * `short-log`. If one that does stops cutting in a longer run, it has a bug that `short-log` can't see.
+ */
+export const keepsLogShort = () => (isLogKeptShort ??= cutsInCalmRun());
+
+function cutsInCalmRun(): boolean {
+  const Server = serverWith(1);
+  const world = simulate<RaftServer>({ processes: { s1: Server, s2: Server, s3: Server } });
+  const cuts = (id: ProcessId) => {
+    world.call('s1', 'writes', (leader) => {
+      write(leader, MAX_KEPT + 2);
+      heartbeat(leader, ['s2']);
+    });
+    world.runFor(GRACE_MS).call(id, 'compacts', (server) => server.compact());
+    const { lastApplied, log } = world.runFor(GRACE_MS).machine(id).instance as RaftServer;
+    return lastApplied - log.offset <= MAX_KEPT;
+  };
+  return ['s1', 's1', 's2'].every(cuts);
+}
 
 /** Obligation: a follower confirms each snapshot from a current leader, even one that it doesn't need. */
 export const confirmsSnapshot: SnapshotRule = (fact, history) => {
@@ -52,6 +88,8 @@ export const sendsWhatIsNeeded: SnapshotRule = (fact, history) => {
   const has = Math.max(-1, ...heard);
   const saved = history.state.written[by]!.snapshot.index;
   if (has < Math.min(snapshot.index, saved)) return;
+  // An outdated snapshot leaves the follower behind, whereas a needless one only wastes the network.
+  if (has >= saved && !isJudged('avoidsNeedlessSnapshots')) return;
   const better =
     has < saved ? `disk has one up to ${saved}` : `log has the entries from ${has + 1} on`;
   return [

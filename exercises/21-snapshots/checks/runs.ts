@@ -78,6 +78,7 @@ export const moves = {
     row(`${slow} gets the entries`, [slow], draw.pick([ANY, ANY, UNHEARD])),
     ...Array.from({ length: draw.integer(0, 2) }, () => row(`leader ${anyCommand(draw)}`, [slow])),
     ...(draw.chance(3) ? [anyRow.crash(draw, slow)] : []),
+    ...(draw.chance(2) ? [row(`${slow} compacts`)] : []),
     row(`${slow} gets the snapshot`),
   ],
   /** A follower that has just caught up leads, and passes on what it got. */

@@ -118,6 +118,12 @@ export function termShownBy(fact: Fact<Message>): number | undefined {
 export const termOf = (history: History<Message, State>, by: ProcessId) =>
   Number(history.last('write', { by, key: 'term' })?.value);
 
+/** The term that a server takes itself to lead. */
+export function termLedBy(history: History<Message, State>, by: ProcessId): number | undefined {
+  const term = termOf(history, by);
+  return history.sinceCrashOf(by).last('note', { by, text: `leads term ${term}` }) && term;
+}
+
 /** The index of a log's last entry. */
 export const endOf = ({ offset, entries }: Log) => offset + entries.length;
 

@@ -1,6 +1,6 @@
 // The run of `npm run trace 21 -- --good`: while s3 is down, the leader deletes entries that s3 still needs.
 import type { Tour } from '#harness';
-import { heartbeat, type Noted, servers, serverWith, write } from './cluster.ts';
+import { heartbeat, MAX_KEPT, type Noted, servers, serverWith, write } from './cluster.ts';
 import { formatter, HEARTBEAT_TIMER } from './formatter.ts';
 import { takeOver } from './take-over.ts';
 import { showValues } from './wording.ts';
@@ -51,12 +51,18 @@ export const tour: Tour<RaftServer, Message> = {
       );
     const compact = (id: string, index: number) => {
       world.call(id, 'compacts', (server) => server.compact());
-      const state = reaches(id, index);
+      const state = waitFor(
+        `${id} to cut its log, and keep at most three applied entries`,
+        'note',
+        ({ process, about }) => {
+          const { applied, log } = Object(about) as Partial<Noted>;
+          return process === id && applied === index && (log?.offset ?? 0) >= index - MAX_KEPT;
+        },
+      ).about as unknown as Noted;
       check(
         `${id} to save a snapshot`,
         seen('write', ({ process, key }) => process === id && key === 'snapshot').length > 0,
       );
-      check(`${id} to keep at most three applied entries`, state.log.offset >= index - 3);
       return state;
     };
 

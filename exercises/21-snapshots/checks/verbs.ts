@@ -3,6 +3,7 @@
 import {
   ANY,
   type Fact,
+  GRACE_MS,
   hangs,
   impossible,
   LEAP_MS,
@@ -11,7 +12,7 @@ import {
   verbsFor,
 } from '#harness';
 import type { Message } from '../snapshots.ts';
-import { KEYS, remove, servers, write } from './cluster.ts';
+import { KEYS, remove, type Server, servers, write } from './cluster.ts';
 import {
   actAndReplicate,
   bestCandidate,
@@ -66,9 +67,13 @@ export const verbs = [
 
   verb('{who} sends', REPLICATION, (run, row) => actAndReplicate(run, row, 'heartbeat')),
 
-  verb('{who} compacts', (run, { who }) =>
-    callServer(run, who, 'compacts', (server) => server.compact()),
-  ),
+  // The next row waits for a server that compacts in the background.
+  verb('{who} compacts', (run, { who }) => {
+    const news = run.history.since({ index: run.trace.length - 1 });
+    callServer(run, who, 'compacts', (server) => server.compact());
+    const isAtWork = () => (run.machine(who).instance as Server).deferredTimers.length > 0;
+    run.until(() => !isAtWork() || news.last('write', { by: who, key: 'log' }));
+  }),
 
   // A leader has a heartbeat each second. It needn't send anything.
   verb('{who} tries for {seconds:number} seconds', REPLICATION, (run, row) => {
@@ -113,6 +118,13 @@ export const verbs = [
       deliver(run, sent, answers.get(peer));
     },
   ),
+
+  // The last snapshot that was sent to a server arrives, and its term ends before it can do anything in the background.
+  verb('{who} gets the snapshot, and times out', (run, { who }) => {
+    run.arrive(run.history.last('InstallSnapshot', { peer: who }) ?? impossible('none was sent'));
+    callServer(run, who, 'times out', (server) => server.campaign());
+    run.runFor(GRACE_MS);
+  }),
 
   // The faults end. Each server has to apply all entries, and then a new one.
   verb('all catch up', (run) => {

@@ -9,6 +9,7 @@ const INSTALLS = 'this.save(snapshot);\n      this.load(snapshot);';
 const CONFIRMS = 'this.confirm(leader, snapshot.index);';
 const FITS = 'if (this.termAt(index) === term) this.cutLog(index);';
 const FIELDS = 'lastApplied = 0;';
+const CLASS = 'export class RaftServer extends Process<Message> {';
 
 export default alsoRight(
   // Like etcd: https://github.com/etcd-io/etcd/pull/1837
@@ -65,13 +66,16 @@ export default alsoRight(
   {
     'pauses for a second after each snapshot, with a timer for each follower': [
       [
-        FIELDS,
-        `${FIELDS}
+        CLASS,
+        `abstract class Pausing extends Process<Message> {
   paused = new Set<ProcessId>();
 
   override timeout(follower: string): void {
     this.paused.delete(follower);
-  }`,
+  }
+}
+
+export class RaftServer extends Pausing {`,
       ],
       [
         SENDS,
@@ -95,6 +99,39 @@ export default alsoRight(
       ${SENDS}
     }`,
       ],
+    ],
+  },
+  {
+    'saves its own snapshot in the background, unless a newer one has arrived by then': [
+      COMPACTS,
+      `if (this.unsaved === undefined) this.setTimer('save', 5);
+    this.unsaved = { index, term, values: this.values, replies: this.replies };
+  }
+
+  unsaved: Snapshot | undefined = undefined;
+
+  private finishCompacting(): void {
+    const own = this.unsaved!;
+    this.unsaved = undefined;
+    if (own.index <= this.log.offset) return;
+    this.save(own);
+    this.cutLog(own.index);`,
+    ],
+    'installs one snapshot at a time in the background, unless the term has ended by then': [
+      IS_NEW,
+      `if (this.arrived !== undefined) return;
+    this.arrived = { snapshot, leader, inTerm: this.currentTerm };
+    this.setTimer('install', 30);
+  }
+
+  arrived: { snapshot: Snapshot; leader: ProcessId; inTerm: number } | undefined = undefined;
+
+  override timeout(timer: string): void {
+    if (timer === 'save') return this.finishCompacting();
+    const { snapshot, leader, inTerm } = this.arrived!;
+    this.arrived = undefined;
+    if (inTerm !== this.currentTerm) return;
+    ${IS_NEW}`,
     ],
   },
 );

@@ -64,6 +64,7 @@ export default mistakes({
     this.cutLog(Math.min(index, ...needed));`,
     ],
     breaks: 'short-log',
+    breaksNoOther: true,
     lesson:
       "Then one dead follower fills the leader's disk. Give up on it, and send it a snapshot when it's back.",
   },
@@ -335,5 +336,102 @@ export default mistakes({
     breaks: 'send',
     lesson:
       'A follower that is down takes every turn, and the other one starves. Keep a time for each follower.',
+  },
+  'sends a snapshot again only after a minute': {
+    edit: [
+      [FIELDS, `${FIELDS}\n  resendAt: Record<ProcessId, number> = {};`],
+      [
+        SENDS,
+        `else if (this.now() >= (this.resendAt[follower] ?? 0)) {
+      this.resendAt[follower] = this.now() + 60_000;
+      this.sendSnapshot(follower, this.disk.read<Snapshot>('snapshot')!);
+    }`,
+      ],
+    ],
+    breaks: 'send',
+    breaksNoOther: true,
+    lesson:
+      "That's safe, but one lost message leaves the cluster without a spare copy for that long.",
+  },
+  'sends its snapshot along with every heartbeat': {
+    edit: [
+      HAS_NEXT,
+      `const saved = this.disk.read<Snapshot>('snapshot');
+    if (saved && next > this.log.offset) this.sendSnapshot(follower, saved);
+    ${HAS_NEXT}`,
+    ],
+    breaks: 'send',
+    breaksNoOther: true,
+    lesson:
+      'A follower ignores a snapshot that it has, but the whole state crosses the network each time.',
+  },
+  'saves in the background, even if a newer snapshot has arrived by then': {
+    edit: [
+      COMPACTS,
+      `if (this.frozen === undefined) this.setTimer('save', 5);
+    this.frozen = { index, term, values: this.values, replies: this.replies };
+  }
+
+  frozen: Snapshot | undefined = undefined;
+
+  override timeout(timer: string): void {
+    if (timer !== 'save') return super.timeout(timer);
+    this.save(this.frozen!);
+    this.cutLog(this.frozen!.index);
+    this.frozen = undefined;`,
+    ],
+    breaks: 'every-order',
+    lesson:
+      "The leader's snapshot can arrive in between, and the older one then replaces it. Look again before you save.",
+  },
+  'installs in the background, but decides at once whether its log fits': {
+    edit: [
+      `${IS_NEW}\n      ${INSTALLS}`,
+      `if (this.waiting !== undefined) return;
+    this.waiting = { snapshot, leader, fits: this.termAt(snapshot.index) === snapshot.term };
+    this.setTimer('install', 5);
+  }
+
+  waiting: { snapshot: Snapshot; leader: ProcessId; fits: boolean } | undefined = undefined;
+
+  override timeout(timer: string): void {
+    if (timer !== 'install') return super.timeout(timer);
+    const { snapshot, leader, fits } = this.waiting!;
+    this.waiting = undefined;
+    ${IS_NEW}
+      ${INSTALLS}
+      if (!fits) this.resetLog(snapshot.index, snapshot.term);`,
+    ],
+    breaks: 'every-order',
+    lesson:
+      'Delayed entries can arrive in between, and the leader counts them. Compare the log at the moment when you change it.',
+  },
+  'stays busy with an install that a new term has called off': {
+    edit: [
+      `${IS_NEW}\n      ${INSTALLS}`,
+      `if (this.waiting !== undefined) return;
+    this.waiting = { snapshot, leader, term: this.currentTerm };
+    this.setTimer('install', 5);
+  }
+
+  waiting: { snapshot: Snapshot; leader: ProcessId; term: number } | undefined = undefined;
+
+  override timeout(timer: string): void {
+    if (timer !== 'install') return super.timeout(timer);
+    const { snapshot, leader, term } = this.waiting!;
+    if (term !== this.currentTerm) return;
+    this.waiting = undefined;
+    ${IS_NEW}
+      ${INSTALLS}`,
+    ],
+    breaks: 'install',
+    lesson:
+      'It ignores every later snapshot, and never catches up. Work that is called off has to be cleared away, too.',
+  },
+  'waits for a hundred new entries before it compacts': {
+    edit: [INDEX, `${INDEX}\n    if (index < this.log.offset + 100) return;`],
+    breaks: 'compact',
+    lesson:
+      'Real servers have such a threshold, but here the caller of compact has already decided that it is time.',
   },
 });
