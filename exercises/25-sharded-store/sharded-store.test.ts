@@ -3,6 +3,7 @@ import { transaction } from './checks/jobs.ts';
 import {
   ask,
   behindWaitingRequest,
+  longOutages,
   moveBehindWaitingRequest,
   moveWithoutEachMinority,
   started,
@@ -69,6 +70,7 @@ safety(
   }),
   // Many races need one message to overtake another by a few ms, which long outages seldom arrange.
   storms(Server, { keys: 'xyz', faults: ['delay'], maxFaultMs: 150, runs: 600, opening: RIVALS }),
+  longOutages(Server, transaction('x+ y+')),
 );
 
 safety(
@@ -105,6 +107,7 @@ safety(
     planned: overtaken('round trip'),
   }),
   moveBehindWaitingRequest(Server),
+  longOutages(Server, { move: 'x', by: 1 }, { move: 'x', by: 2 }),
 );
 
 example(

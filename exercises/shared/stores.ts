@@ -1,5 +1,5 @@
-// What the two stores of projects 22 and 25 have in common: how their clients retry, how long those wait, how a
-// scenario is played, and how a scorecard measures a design.
+// What the two stores of projects 22 and 25 have in common: how their clients retry, how long those wait, how a long
+// time passes, how a scenario is played, and how a scorecard measures a design.
 import type { Simulation } from '../../harness/engine/simulator/simulation.ts';
 import { type FaultWords, makeFaultWords, runScript } from './scenarios.ts';
 
@@ -31,6 +31,24 @@ export function waitForClients(world: Simulation, clients: WaitingClients, maySt
   const fromMs = world.nowMs;
   const untilMs = () => Math.max(fromMs, clients.lastSuccessMs) + PATIENCE_MS;
   while (clients.open > mayStayOpen && !clients.wrong && world.step(untilMs())) world.checkFlood();
+}
+
+/** This outlasts a design that counts its own timeouts up to a minute. */
+const BUSY_MS = 65_000;
+/** Our solutions need at most half as many entries of the trace for `BUSY_MS`. A chatty design is paused sooner. */
+const MAX_BUSY_ENTRIES = 40_000;
+/** This outlasts a design that looks at its clock for up to an hour. */
+const PAUSE_MS = 2 * 3_600_000;
+
+/** Lets the world run for a minute, and then pauses all processes for two hours, which costs nothing to simulate. */
+export function letHoursPass(world: Simulation): void {
+  const untilMs = world.nowMs + BUSY_MS;
+  const maxEntries = world.trace.length + MAX_BUSY_ENTRIES;
+  // Even a design that saves its whole state at each timeout is allowed the work.
+  world.allowWorkFor(BUSY_MS / 1_000);
+  while (world.trace.length < maxEntries && world.step(untilMs)) world.checkFlood();
+  for (const id of world.ids) world.pause(id, PAUSE_MS);
+  world.runFor(PAUSE_MS);
 }
 
 export interface StoreWords extends FaultWords {

@@ -1,6 +1,6 @@
 // The scripted runs: requests to a store in which some servers are dead or cut off.
 import { given, Lists, simulate, type Simulation } from '#harness';
-import { waitForClients } from '../../shared/stores.ts';
+import { letHoursPass, waitForClients } from '../../shared/stores.ts';
 import { Clients } from './clients.ts';
 import {
   checkAnswers,
@@ -35,9 +35,14 @@ function begin(world: Simulation, job: Job | string): void {
 
 /** Begins these jobs together, and waits until all have succeeded. A job that was open before may stay so. */
 export function askAtOnce(world: Simulation, ...jobs: readonly (Job | string)[]): void {
-  const clients = clientsOf(world);
-  const excused = clients.open;
+  const excused = clientsOf(world).open;
   for (const job of jobs) begin(world, job);
+  awaitJobs(world, excused);
+}
+
+/** Waits until all open jobs have succeeded, except for the `excused` oldest ones. */
+function awaitJobs(world: Simulation, excused: number): void {
+  const clients = clientsOf(world);
   waitForClients(world, clients, excused);
   checkAnswers(world);
   if (clients.open > excused) failWaiting(world, excused);
@@ -140,6 +145,54 @@ export function moveBehindWaitingRequest(Server: ServerClass) {
       const world = startWaiting(Server, job);
       if ('move' in job) work(world, 'w', 'y');
       ask(world, { move: 'w', by: 1 }, 'w+ y');
+    },
+  );
+}
+
+/** A message takes 10 ms, so one of these cuts comes after each of a job's first five hops. */
+const CUTS = [15, 25, 35, 45, 55].map((afterMs) => ({ afterMs }));
+const BETWEEN_G1_AND_G2 = [
+  ['g1', 'g2'],
+  ['g2', 'g1'],
+] as const;
+/** The jobs that begin shortly before an outage ends, because a design may only give up when a request arrives. */
+const LATE_RIVALS = [
+  'w+',
+  'y+',
+  { steps: ['x+'], map: 'from' },
+  { steps: ['x+'], map: 'to' },
+] as const;
+
+/**
+ * A storm's faults only last seconds. In these runs, g1 and g2 lose touch for hours in the middle of a job that needs
+ * both. Hours after it has succeeded, and after the jobs of `meanwhile`, its first messages arrive again.
+ */
+export function longOutages(Server: ServerClass, job: Job, ...meanwhile: readonly Job[]) {
+  return playEach(
+    CUTS,
+    ({ afterMs }) => `${afterMs} ms into "${describeJob(job)}", g1 and g2 lose touch for hours`,
+    ({ afterMs }) => {
+      const world = started(Server);
+      const outage = 'partition g1 | g2';
+      ask(world, 'x+ y+');
+      begin(world, job);
+      rest(world, afterMs);
+      const firstMessages = world.trace
+        .all('send')
+        .filter(({ from, to }) => to !== from && to !== 'clients');
+      world.cut(BETWEEN_G1_AND_G2, outage);
+      letHoursPass(world);
+      for (const rival of LATE_RIVALS) begin(world, rival);
+      rest(world, 500);
+      world.heal(BETWEEN_G1_AND_G2, outage);
+      awaitJobs(world, 0);
+      ask(world, ...meanwhile, 'x+ y');
+
+      letHoursPass(world);
+      ask(world, 'w+ y+');
+      for (const { index } of firstMessages.toReversed()) world.deliverAgain(index);
+      rest(world, 500);
+      ask(world, { steps: ['x'], map: 'from' }, 'w x y');
     },
   );
 }

@@ -170,4 +170,34 @@ export default mistakes({
     breaks: 'bounded',
     lesson: 'The follower then drops later entries, which the leader has counted.',
   },
+  'forgets a client that has been silent for ten minutes': {
+    edit: [
+      [
+        'this.log.push({ term: this.term, request });',
+        'this.log.push({ term: this.term, request: request && { ...request, at: this.now() } });',
+      ],
+      [
+        '{ client, number, key, value }: Request): Store',
+        '{ client, number, key, value, at }: Request): Store',
+      ],
+      [
+        'const last = store.sessions[client];',
+        'const last = at > store.sessions[client]?.at + 600_000 ? undefined : store.sessions[client];',
+      ],
+      ['{ number, value: text }', '{ number, value: text, at }'],
+    ],
+    breaks: 'storms',
+    lesson:
+      'A copy of its last append then counts again. A store that lets sessions expire has to refuse what it no longer recognises.',
+  },
+  'stops campaigning after 50 elections without a winner': {
+    edit: [
+      ['private round = 0;', 'private round = 0;\n  private campaigns = 0;'],
+      ['this.campaign();', 'if (++this.campaigns <= 50) this.campaign();'],
+      ['this.leader = from;', 'this.leader = from;\n    this.campaigns = 0;'],
+    ],
+    breaks: 'storms',
+    lesson:
+      'An outage can outlast any number of tries, and afterwards somebody has to begin an election.',
+  },
 });

@@ -2,7 +2,7 @@ import { mistakes } from '#harness';
 
 export default mistakes({
   "doesn't read its own appends": {
-    edit: ['return copy[key] ?? [];', 'return this.lists[key] ?? [];'],
+    edit: ['copy[key] = [...(copy[key] ?? []), item];', ''],
     breaks: 'one-group',
     lesson: "A transaction's earlier steps are part of what it reads.",
   },
@@ -101,6 +101,35 @@ export default mistakes({
     bet: 'What if a group that has voted yes gives up when the outcome takes too long?',
     classic: true,
   },
+  'stops asking for a missing outcome after 30 seconds': {
+    edit: [
+      [
+        '  reminders(): Output[] {\n',
+        '  private asked: Record<string, number> = {};\n  reminders(): Output[] {\n',
+      ],
+      [
+        '.filter(([, { coordinator }]) => coordinator !== this.name)',
+        '.filter(([id, { coordinator }]) => coordinator !== this.name && (this.asked[id] = (this.asked[id] ?? 0) + 1) <= 300)',
+      ],
+    ],
+    breaks: 'any-network',
+    lesson: 'An outage can outlast any number of tries, and then the locks stay for ever.',
+  },
+  'forgets finished transactions after ten minutes': {
+    edit: [
+      [
+        '  private beat(): void {\n',
+        `  private finishedAt: Record<string, number> = {};
+  private beat(): void {
+    for (const id in this.group['finished'])
+      if (this.now() > (this.finishedAt[id] ??= this.now()) + 600_000) delete this.group['finished'][id];
+`,
+      ],
+    ],
+    breaks: 'any-network',
+    lesson:
+      'A copy of a prepare can be of any age. A group that forgets a transaction needs another way to refuse it.',
+  },
   'aborts a transaction that it has decided before': {
     edit: ['return this.answer(this.decided[id]);', "return this.answer({ type: 'aborted', id });"],
     breaks: 'any-network',
@@ -158,6 +187,22 @@ export default mistakes({
     edit: ['move.number > (this.lastMove[move.key] ?? 0)', 'move.number > 0'],
     breaks: 'moves',
     lesson: 'A late copy of the handover replaces the list with an older one.',
+  },
+  'serves a key again when its move takes ten seconds': {
+    edit: [
+      [
+        '  private beat(): void {\n',
+        `  private leavingAt: Record<string, number> = {};
+  private beat(): void {
+    const { leaving, lastMove } = this.group as never as Record<string, Record<string, never>>;
+    for (const key in leaving)
+      if (this.now() > (this.leavingAt[key + lastMove[key]] ??= this.now()) + 10_000) delete leaving[key];
+`,
+      ],
+    ],
+    breaks: 'moves',
+    lesson:
+      'The new owner may have the key, although its answer never came, and then two groups serve it.',
   },
   'stops a whole group while one key moves': {
     edit: [
