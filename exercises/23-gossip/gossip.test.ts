@@ -8,7 +8,15 @@ import {
 } from './checks/budgets.ts';
 import { type Event, sizesOf } from './checks/events.ts';
 import { chartOf } from './checks/formatter.ts';
-import { death, eventsWith, losses, orLull, partition, restarts } from './checks/generators.ts';
+import {
+  death,
+  eventsWith,
+  losses,
+  orLull,
+  orTwoPartitions,
+  partition,
+  restarts,
+} from './checks/generators.ts';
 import { allKnowAll, noCreation } from './checks/invariants.ts';
 import { Load } from './checks/load.ts';
 import { checkOneAmongTwenty, OPENINGS } from './checks/openings.ts';
@@ -45,7 +53,7 @@ liveness(
   'partition',
   'After a long partition, both sides catch up.',
   { points: 15, runs: 20 },
-  spreadsDespite(OPENINGS.partition, partition(30_000), losses),
+  spreadsDespite(OPENINGS.partition, orTwoPartitions(partition(30_000)), losses),
 );
 
 liveness(

@@ -1,7 +1,7 @@
 // Generates the events of a run. Nothing here knows a design. Bugs hide where events meet, so the events of one run
 // gather around the same moments and the same server.
 import { type Draw, type Fault, Lists, type ProcessId, shuffled } from '#harness';
-import { serverIds } from './cluster.ts';
+import { REPAIR_MS, serverIds } from './cluster.ts';
 import { describe, type Event, type Restart, SIZES } from './events.ts';
 
 /** Single numbers are short, and no two sets of them have the same sum or XOR, so a simple checksum will do. */
@@ -153,6 +153,39 @@ export const partition =
     const atMs = Math.max(0, scene.nearbyMs() - scene.draw.pick([0, 0, forMs]));
     return [{ kind: 'partition', groups, atMs: scene.place(atMs, forMs), forMs }];
   };
+
+/** Each of two partitions is long enough for a server to be taken for dead. Together, they cost no more than a long one. */
+const REPEATED_PARTITION_MS = 11_000;
+
+/** The network splits twice in the same place, with time for repairs in between. Both sides get news each time. */
+const twoPartitions: Source = (scene) => {
+  const [process, ...others] = scene.servers();
+  const firstMs = scene.nearbyMs();
+  const forMs = REPEATED_PARTITION_MS;
+  return [firstMs, firstMs + forMs + REPAIR_MS].flatMap((atMs): Event[] => [
+    {
+      kind: 'partition',
+      groups: [[process], others.toSorted()],
+      atMs: scene.place(atMs, forMs),
+      forMs,
+    },
+    ...[process, others[0]].map(
+      (id) =>
+        ({
+          kind: 'tell',
+          process: id,
+          atMs: atMs + scene.msUpTo(forMs),
+          n: scene.unusedNumbers.shift()!,
+        }) as const,
+    ),
+  ]);
+};
+
+/** The usual events in half of the runs, and two partitions in the others. */
+export const orTwoPartitions =
+  (usual: Source): Source =>
+  (scene) =>
+    scene.draw.chance(2) ? twoPartitions(scene) : usual(scene);
 
 /** One server dies. For its last moments it can't reach some of the others, so it leaves its work half done. */
 export const death: Source = (scene) => {

@@ -62,6 +62,25 @@ export default mistakes({
     lesson:
       'Silence can mean that all agree, or that the network is down. A partition can outlast any number of tries.',
   },
+  'writes a peer off when it is silent for the second time': {
+    edit: [
+      [
+        "private ownLog = '';",
+        "private ownLog = '';\n  private heardAt: Record<string, number> = {};\n  private outages: Record<string, number> = {};",
+      ],
+      [
+        'const gossip = message as Gossip;',
+        `if (this.now() > (this.heardAt[from] ?? 0) + 10_000) this.outages[from] = (this.outages[from] ?? 0) + 1;
+    this.heardAt[from] = this.now();
+    if (this.outages[from] > 1) return;
+    const gossip = message as Gossip;`,
+      ],
+    ],
+    breaks: 'partition',
+    keeps: ['loss'],
+    lesson:
+      'A link can fail any number of times. A peer that keeps failing may be asked less often, but never be dropped.',
+  },
   'passes on only its own numbers': {
     edit: ['if (index < log.length)', 'if (name === this.ownLog && index < log.length)'],
     breaks: 'death',
