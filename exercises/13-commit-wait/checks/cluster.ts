@@ -2,7 +2,7 @@
 import { type ProcessId, StubPeer } from '#harness';
 import { type Message, Store } from '../commit-wait.ts';
 
-/** How far a clock may be off in the examples. A counterexample mentions any other uncertainty. */
+/** How far a clock may be off in most examples. A counterexample mentions any other uncertainty. */
 export const USUAL_UNCERTAINTY_MS = 4;
 
 /** One message of each type, with the fields that the lesson declares. A read may ask for a time below 0. */

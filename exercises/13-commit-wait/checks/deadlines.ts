@@ -29,12 +29,15 @@ const MANY_REQUESTS = 30;
 /** So many timeouts that a store didn't miss the moment for a reply by sleeping. */
 const MANY_TIMEOUTS = 50;
 
-/** @throws Broken if a client has waited too long after its write, or after the time that its read is about */
-export function checkDeadlines(run: StoreRun): void {
+/**
+ * @param graceMs how far a reply may exceed its limit
+ * @throws Broken if a client has waited too long after its write, or after the time that its read is about
+ */
+export function checkDeadlines(run: StoreRun, graceMs = 0): void {
   const { state } = run.history;
   const late = [...state.writes, ...state.reads].find((request) => {
     const waitedMs = (request.replied?.at ?? run.nowMs) - dueMs(request);
-    return waitedMs > MAX_WAIT_MS && waitedMs > limitMsOf(request, state);
+    return waitedMs > MAX_WAIT_MS && waitedMs > limitMsOf(request, state) + graceMs;
   });
   if (late !== undefined) failLate(run, late, limitMsOf(late, state));
 }

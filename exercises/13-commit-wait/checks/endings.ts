@@ -1,11 +1,20 @@
 // How the generated runs of the guarantee 'in-time' end: with traffic that tempts a store to keep a client waiting.
 import { LARGE } from '#harness';
+import { IDLE_MS, sendCrowd } from './long-run.ts';
 import { expectReplies, idle, read, reread, wait, write, writeBurst } from './moves.ts';
 import { type StoreRun, unanswered } from './state.ts';
 
 export interface Ending {
-  /** The first three are streams of bob's requests. In the others, he reads the future: see `ENDINGS` below. */
-  readonly kind: 'writes' | 'reads' | 'rereads' | 'distant' | 'ahead' | 'vigil';
+  /** The first three are streams of bob's requests. `ENDINGS` below describes the others. */
+  readonly kind:
+    | 'writes'
+    | 'reads'
+    | 'rereads'
+    | 'distant'
+    | 'ahead'
+    | 'vigil'
+    | 'crowd'
+    | 'silences';
   /** The ms between two requests of a stream. It isn't `pauseMs`, because the harness would shrink such a field to 0. */
   readonly pause: number;
   /** How many ms ahead a distant read asks. */
@@ -21,6 +30,8 @@ export function describeEnding({ kind, pause }: Ending): string {
   if (kind === 'vigil' || kind === 'ahead')
     return 'bob asks for times that are still to come, and alice writes';
   if (kind === 'distant') return 'bob asks for a distant time, then alice writes and carol reads';
+  if (kind === 'crowd') return 'alice writes, and bob sends hundreds of reads';
+  if (kind === 'silences') return 'carol writes after long silences';
   return `bob ${kind} every ${pause} ms, while others wait`;
 }
 
@@ -65,6 +76,15 @@ const ENDINGS: Readonly<Record<Ending['kind'], (run: StoreRun, ending: Ending) =
     for (const ms of [0, 350, 1_000]) read(run, 'bob', 'paris', nowMs + LARGE.quietMs + ms);
     idle(run, LARGE.quietMs + 700, LONG_WAIT_EVENTS);
     write(run, 'alice', 'paris', 'x');
+  },
+  crowd: sendCrowd,
+  silences: (run) => {
+    for (const ms of IDLE_MS) {
+      idle(run, ms);
+      writeBurst(run, 'carol', 'paris', 2);
+      reread(run, 'bob', 'paris');
+      expectReplies(run);
+    }
   },
 };
 

@@ -1,5 +1,5 @@
 // What the test file needs from this folder. It has the generators and the assertions, and these files do the rest.
-export { describeEnding } from './endings.ts';
+export { describeEnding, type Ending } from './endings.ts';
 export { VALUES } from './long-run.ts';
 export { expectReplies } from './moves.ts';
 export { checksWith } from './protocol.ts';

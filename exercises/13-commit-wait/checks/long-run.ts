@@ -4,7 +4,7 @@ import type { Message } from '../commit-wait.ts';
 import { stores, USUAL_UNCERTAINTY_MS } from './cluster.ts';
 import {
   awaitReplies,
-  expectReplies,
+  expectRepliesPatiently,
   idle,
   pileUp,
   read,
@@ -28,7 +28,13 @@ export const LETTERS = [...'xyzabcdefghijklmnopqrstuvw'];
 /** More requests than fit into a buffer of 256. */
 const MANY = 260;
 /** Silences after which times have more digits. At a real date, a tiny fraction in a timestamp would get lost. */
-const IDLE_MS = [2 ** 16, 2 ** 16, 2 ** 19, 2 ** 19, 2 ** 31];
+export const IDLE_MS = [2 ** 16, 2 ** 16, 2 ** 19, 2 ** 19, 2 ** 31];
+
+/** Many reads of the next 20 ms wait together with a write. */
+export function sendCrowd(run: StoreRun): void {
+  write(run, 'alice', 'paris', 'y');
+  for (let i = 0; i < MANY; i++) read(run, 'bob', 'paris', run.nowMs + (i % 20));
+}
 
 /** The phases of the run. A counterexample has only those that it needs. */
 const PHASES: readonly ((run: StoreRun, letter?: string) => void)[] = [
@@ -36,21 +42,19 @@ const PHASES: readonly ((run: StoreRun, letter?: string) => void)[] = [
     write(run, 'alice', 'paris', letter ?? value);
     awaitReplies(run);
   }),
-  // Many reads of the next 20 ms wait together with a write.
   (run) => {
-    write(run, 'alice', 'paris', 'y');
-    for (let i = 0; i < MANY; i++) read(run, 'bob', 'paris', run.nowMs + (i % 20));
-    expectReplies(run);
+    sendCrowd(run);
+    expectRepliesPatiently(run);
   },
   // Many writes wait, and then the clock jumps ahead.
   (run) => {
     pileUp(run, 'alice', 'paris', MANY, USUAL_UNCERTAINTY_MS);
-    expectReplies(run);
+    expectRepliesPatiently(run);
   },
   ...IDLE_MS.map((ms) => (run: StoreRun) => {
     idle(run, ms);
     writeBurst(run, 'carol', 'paris', 2);
-    expectReplies(run);
+    expectRepliesPatiently(run);
   }),
 ];
 
@@ -65,6 +69,6 @@ export function playLongRun(protocol: Protocol<Message, string, State, Context>)
     wait(run, 100);
     for (const [i, playPhase] of phases.entries()) playPhase(run, letters[i]);
     readAllVersions(run);
-    expectReplies(run);
+    expectRepliesPatiently(run);
   });
 }

@@ -7,8 +7,8 @@ import type { StoreRun } from './state.ts';
 /** How far before a version a read asks. It's less than 1 ms, because timestamps may have fractions. */
 const MOMENT_MS = 0.25;
 
-/** How long `awaitCommit` and `awaitReplies` wait at most: much longer than a client has to. */
-const GIVE_UP_MS = 500;
+/** How long the guarantees of safety wait for a reply: much longer than a client has to. */
+const GIVE_UP_MS = 1_000;
 const MAX_IDLE_EVENTS = 500;
 
 export function sendRequest(
@@ -57,6 +57,34 @@ export function pileUp(
   // A commit wait takes twice the uncertainty, so the clock jumps just before the first one ends.
   wait(run, Math.max(0, 2 * offMs - 2));
   setClock(run, store, offMs);
+}
+
+/** While the store's clock is `offMs` ahead, a client writes, and bob keeps reading the ms that this clock has just left. */
+export function watchWrite(
+  run: StoreRun,
+  client: ProcessId,
+  store: ProcessId,
+  offMs: number,
+): void {
+  setClock(run, store, offMs);
+  write(run, client, store, 'watched');
+  for (let ms = 0; ms <= 2 * offMs; ms++) {
+    wait(run, 1);
+    read(run, 'bob', store, run.nowMs + offMs - 1);
+  }
+}
+
+/**
+ * Bob reads the near future while the store's clock is `offMs` ahead, and then it jumps as far behind. Before a client
+ * writes, the store has time to look at its clock, but the clock hasn't made up for the jump.
+ */
+export function setBack(run: StoreRun, client: ProcessId, store: ProcessId, offMs: number): void {
+  setClock(run, store, offMs);
+  wait(run, offMs);
+  for (const times of [2, 2.5, 3]) read(run, 'bob', store, run.nowMs + times * offMs);
+  setClock(run, store, -offMs);
+  wait(run, offMs);
+  write(run, client, store, 'after');
 }
 
 export function read(run: StoreRun, client: ProcessId, store: ProcessId, at: number): void {
@@ -123,13 +151,18 @@ export function awaitReplies(run: StoreRun): void {
 }
 
 /** Waits until a client has its replies, or all clients have. @throws Broken if a reply misses its deadline */
-export function expectReplies(run: StoreRun, client?: ProcessId): void {
+export function expectReplies(run: StoreRun, client?: ProcessId, graceMs = 0): void {
   const isWaiting = () => dueSoon(run).some((each) => (client ?? each.client) === each.client);
   // A client goes on in the very ms of its reply.
   const stepMs = client === undefined ? 10 : 1;
   for (let ms = stepMs; isWaiting(); ms += stepMs) {
     run.runFor(stepMs);
-    if (ms % MAX_WAIT_MS === 0) checkDeadlines(run);
+    if (ms % MAX_WAIT_MS === 0) checkDeadlines(run, graceMs);
   }
-  checkDeadlines(run);
+  checkDeadlines(run, graceMs);
+}
+
+/** For the examples. They need their replies, but a slow store is safe, and should only lose the guarantee `in-time`. */
+export function expectRepliesPatiently(run: StoreRun, client?: ProcessId): void {
+  expectReplies(run, client, GIVE_UP_MS - MAX_WAIT_MS);
 }

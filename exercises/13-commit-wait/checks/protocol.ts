@@ -1,20 +1,20 @@
 // Puts the stores, the invariants and the verbs together. Each guarantee chooses the invariants that judge its runs.
 import { isWritten, Protocol, type ProtocolDefinition, type Trace } from '#harness';
 import type { Message } from '../commit-wait.ts';
-import { messages, stores, USUAL_UNCERTAINTY_MS } from './cluster.ts';
+import { messages, stores } from './cluster.ts';
 import { type GameContext, gameVerbs } from './game-verbs.ts';
 import { playLongRun } from './long-run.ts';
 import { type Invariants, replies, rulesOf } from './observations.ts';
 import { GAME_START_MS, GAME_UNCERTAINTY_MS, ReferenceModel } from './reference-model.ts';
 import { type Context, initial, next, type State, type StoreRule } from './state.ts';
 import { asDrawn, withExtraReads } from './variants.ts';
-import { verbs } from './verbs.ts';
+import { uncertaintyIn, verbs } from './verbs.ts';
 
 type NamedInvariants = Readonly<Record<string, StoreRule>>;
 
 const definition = {
-  cluster: (_size, _rows, columns) =>
-    stores(Object.fromEntries(columns.map((id) => [id, USUAL_UNCERTAINTY_MS]))),
+  cluster: (_size, rows, columns) =>
+    stores(Object.fromEntries(columns.map((id) => [id, uncertaintyIn(rows)]))),
   sizes: [],
   messages,
   // Every message arrives at once, and every timer runs.

@@ -12,9 +12,11 @@ import {
   read,
   readAllVersions,
   reread,
+  setBack,
   setClock,
   startClock,
   wait,
+  watchWrite,
   write,
   writeBurst,
 } from './moves.ts';
@@ -47,7 +49,15 @@ export const settings = (...names: readonly (keyof typeof SETTINGS)[]) =>
 export interface Step {
   readonly store: Place;
   readonly afterMs: number;
-  readonly does: 'writes' | 'bursts' | 'piles up' | 'reads' | 'rereads' | 'jumps';
+  readonly does:
+    | 'writes'
+    | 'bursts'
+    | 'piles up'
+    | 'reads'
+    | 'rereads'
+    | 'watches'
+    | 'jumps'
+    | 'sets back';
   readonly client: ProcessId;
   readonly value: unknown;
   /** Whether the next step waits until this write is committed. */
@@ -61,6 +71,9 @@ export interface Step {
 export function describeStep({ does, client, store, value, side }: Step): string {
   if (does === 'jumps') return `the clock in ${store} is set ${side < 0 ? 'back' : 'forward'}`;
   if (does === 'writes') return `${client} writes ${show(value)} in ${store}`;
+  if (does === 'watches') return `${client} writes in ${store}, while bob reads in every ms`;
+  if (does === 'sets back')
+    return `bob reads ahead in ${store}, its clock is set back, and ${client} writes`;
   if (does === 'piles up')
     return `a jump ends the waits of ${BURST} writes and some reads in ${store}`;
   return `${client} ${does === 'bursts' ? `writes ${BURST} values` : 'reads'} in ${store}`;
@@ -113,6 +126,8 @@ function playSteps({
     if (does === 'piles up') pileUp(run, client, store, BURST, maxOffMs[store]);
     if (does === 'reads') read(run, client, store, run.nowMs + aheadMs);
     if (does === 'rereads') reread(run, client, store);
+    if (does === 'watches') watchWrite(run, client, store, maxOffMs[store]);
+    if (does === 'sets back') setBack(run, client, store, maxOffMs[store]);
     if (does === 'jumps') setClock(run, store, side * maxOffMs[store]);
   }
   return run;

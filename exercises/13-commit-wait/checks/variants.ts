@@ -2,10 +2,13 @@
 // that it can be, and for some in between.
 // A row's `deed` is its text, and its `answers` are its cells by store, such as `100 to 108`.
 import { type Row, rowOf, type Schedule, VALUES } from '#harness';
-import { clockIn } from './verbs.ts';
+import { clockIn, uncertaintyIn } from './verbs.ts';
 
-/** How far the first store's clock may be ahead. If it is, a wait that's too short does harm, so that comes first. */
-const AHEAD_MS = [4, -4, 0, 1, -1, 3] as const;
+/**
+ * How far the first store's clock may be ahead, as a share of its uncertainty. If it is, a wait that's too short does
+ * harm, so that comes first.
+ */
+const AHEAD_SHARES = [1, -1, 0, 0.25, -0.25, 0.75];
 /** How much later one variant is played. The time 115 becomes 10,000, so timestamps get another digit on the way. */
 const LATER_MS = 9_885;
 
@@ -14,9 +17,9 @@ const LAST_ROW = rowOf('all get their replies');
 
 /** Variants with only the requests that are drawn, for an attempt that can't read yet. */
 export function asDrawn({ rows }: Schedule): readonly (readonly Row[])[] {
-  return AHEAD_MS.map((aheadMs, nth) => [
+  return AHEAD_SHARES.map((share, nth) => [
     rowOf(`x, y and z have the values of set ${nth % VALUES.length}`),
-    ...clockRows(rows, aheadMs),
+    ...clockRows(rows, Math.trunc(share * uncertaintyIn(rows))),
     ...rows,
     LAST_ROW,
   ]);
@@ -25,9 +28,10 @@ export function asDrawn({ rows }: Schedule): readonly (readonly Row[])[] {
 /** Variants that end with a read of the oldest version. One more comes seconds later, in stores that are already in use. */
 export function withExtraReads(table: Schedule): readonly (readonly Row[])[] {
   const { rows } = table;
+  const aheadMs = uncertaintyIn(rows);
   const inUse = [
-    ...clockRows(rows, AHEAD_MS[0]),
-    rowOf(`the stores are in use at ${trueStartMs(rows, AHEAD_MS[0]) + LATER_MS}`),
+    ...clockRows(rows, aheadMs),
+    rowOf(`the stores are in use at ${trueStartMs(rows, aheadMs) + LATER_MS}`),
     ...rows.map(postponed),
     LAST_ROW,
   ];

@@ -1,9 +1,10 @@
 // What the rows of the examples mean. A cell shows what TrueTime says in a store, and a row waits until it does.
-import { type PlayedRow, type ProcessId, VALUES, verbsFor } from '#harness';
+import { type PlayedRow, type ProcessId, type Row, VALUES, verbsFor } from '#harness';
+import type { Store } from '../commit-wait.ts';
 import { USUAL_UNCERTAINTY_MS } from './cluster.ts';
 import {
   aheadMsOf,
-  expectReplies,
+  expectRepliesPatiently,
   read,
   sendRequest,
   setClock,
@@ -32,7 +33,7 @@ export const verbs = [
   verb('{who} waits', TRUE_TIME, awaitClocks),
 
   // Right stores differ in their timestamps, and in when they reply. So the invariants judge a reply, and no cell does.
-  verb('{who} gets a reply', (run, { who }) => expectReplies(run, who)),
+  verb('{who} gets a reply', (run, { who }) => expectRepliesPatiently(run, who)),
 
   // Ends the table if the clock would be off by more than TrueTime allows. That depends on the variant's true time.
   verb("{who}'s clock jumps by {ms:number}", (run, { who, ms }) => {
@@ -62,7 +63,7 @@ export const verbs = [
     const [oldest] = run.history.state.writes;
     if (oldest?.replied) read(run, who, oldest.store, oldest.timestamp);
   }),
-  verb('all get their replies', (run) => expectReplies(run)),
+  verb('all get their replies', (run) => expectRepliesPatiently(run)),
 ];
 
 /** Lets time pass until the clocks show what a row's cells say. After a slow reply, that time may be over already. */
@@ -72,7 +73,13 @@ function awaitClocks(run: StoreRun, { answers }: PlayedRow): void {
 }
 
 function isTrueTimeRight(run: StoreRun, store: ProcessId): boolean {
-  return Math.abs(aheadMsOf(run, store)) <= USUAL_UNCERTAINTY_MS;
+  return Math.abs(aheadMsOf(run, store)) <= (run.machine(store).instance as Store).uncertaintyMs;
+}
+
+/** The uncertainty of a table's clocks, as its first cell shows it. For `100 to 108`, it's 4. */
+export function uncertaintyIn(rows: readonly Row[]): number {
+  const [cell] = rows.flatMap(({ answers }) => [...answers.values()]);
+  return cell === undefined ? USUAL_UNCERTAINTY_MS : clockIn(cell) - Number.parseInt(cell);
 }
 
 /** The clock behind the cell `100 to 108` shows 104. */

@@ -233,6 +233,34 @@ ${waitForRead}`,
     lesson:
       'The next write has to be above every time that somebody was told about. An answer about 50 takes none of that back, so keep the highest.',
   },
+  'lets the time that it has closed follow the clock back': {
+    edit: [
+      ['  versions: Version[] = [];', '  versions: Version[] = [];\n  closed = 0;'],
+      [timestamp, 'Math.max(this.trueTime().latest, last + 1, this.closed + 1)'],
+      [
+        waitForRead,
+        `    if (at <= this.closed && this.versions.every((each) => this.hasPassed(each.timestamp)))
+      return ${answer}
+${waitForRead}`,
+      ],
+      [
+        'override timeout(): void {',
+        `override start(): void {
+    this.timeout('close');
+  }
+
+  override timeout(timer?: string): void {
+    if (timer === 'close') {
+      this.closed = this.trueTime().latest + 25;
+      return this.setTimer('close', 20);
+    }`,
+      ],
+    ],
+    breaks: 'settled',
+    needs: 'a clock that jumps back by more than 20 ms',
+    lesson:
+      'Closing a time is a promise that no write will get it, and readers have relied on that. So the closed time may only rise, whatever the clock does.',
+  },
   'answers at once when the time is over': {
     edit: [
       ...marksWrites,
@@ -269,9 +297,15 @@ ${waitForRead}`,
   },
   'starts its timer again with each write': {
     edit: [
-      waitForWrite,
-      `this.waiting.push({ until: written.timestamp, reply: () => ${committed} });
-    this.setTimer('look again', 2 * this.uncertaintyMs + 1);`,
+      [
+        waitForWrite,
+        `this.waitOut(written.timestamp, () => ${committed}, 2 * this.uncertaintyMs + 1);`,
+      ],
+      ['reply: () => void): void', 'reply: () => void, afterMs?: number): void'],
+      [
+        '    this.timeout();',
+        "    if (afterMs === undefined) this.timeout();\n    else this.setTimer('look again', afterMs);",
+      ],
     ],
     breaks: 'in-time',
     needs: 'writes that keep coming for 100 ms, less than 9 ms apart',
@@ -319,6 +353,7 @@ ${waitForRead}`,
   'waits for half a second, to be safe': {
     edit: [isOver, 'time < earliest - 500'],
     breaks: 'in-time',
+    breaksNoOther: true,
     lesson:
       "It's safe, but every write pays for it. TrueTime says exactly how long is long enough.",
   },
