@@ -24,7 +24,7 @@ import {
   withRelay,
 } from './checks/cluster.ts';
 import { checkBothOrNeither, findNotes } from './checks/invariants.ts';
-import { begin, crashAtEachPoint, finish, place, skipWeeks } from './checks/runs.ts';
+import { begin, crashAtEachPoint, finish, place, skipIds, skipWeeks } from './checks/runs.ts';
 import { Consumer, type Order, Relay, Shop } from './transactional-outbox.ts';
 
 // ── The main property: each committed order counts exactly once ──────────────────────────────────
@@ -88,17 +88,21 @@ example(
   () => finish(place(begin(withRelay, [{ kind: 'lose', from: 'db', to: 'relay', nth: 1 }]), tea)),
   () => crashAtEachPoint('relay', withRelay, (world) => place(world, tea).runFor(300)),
   // The log is out of reach for a minute, which outlasts a relay that gives up.
-  () => finish(cutOffLog((world) => world.runFor(60_000))),
+  () => finish(cutOffLog(begin(withRelay), tea, (world) => world.runFor(60_000))),
   // A shop that publishes by itself would pass the runs above without any relay.
   () => finish(place(begin(withRelay, [{ kind: 'lose', from: 'shop', to: 'log', nth: 1 }]), tea)),
-  () => finish(cutOffLog((world) => skipWeeks(world.runFor(1_000)).runFor(1_000))),
+  // The log is out of reach for weeks, and soon afterwards once more.
+  () => {
+    const forWeeks = (world: Simulation) => skipWeeks(world.runFor(1_000)).runFor(1_000);
+    finish(cutOffLog(cutOffLog(begin(withRelay), tea, forWeeks).runFor(2_000), jam, forWeeks));
+  },
 );
 
 /** Places an order, and keeps the relay from reaching the log while `wait` lets time pass. */
-function cutOffLog(wait: (world: Simulation) => Simulation): Simulation {
+function cutOffLog(world: Simulation, order: Order, wait: (world: Simulation) => void): Simulation {
   const links = [['relay', 'log']] as const;
-  const world = place(begin(withRelay), tea).cut(links, 'the log is out of reach');
-  return wait(world).heal(links, 'the log is back');
+  wait(place(world, order).cut(links, 'the log is out of reach'));
+  return world.heal(links, 'the log is back');
 }
 
 example(
@@ -110,9 +114,18 @@ example(
   () =>
     finish(place(begin(withRelay, [{ kind: 'lose', from: 'relay', to: 'log', nth: 1 }]), tea, jam)),
   () => finish(place(begin(withRelay), piano, ...makeOrders(150)).runFor(COMMIT_MS.piano)),
-  () =>
-    finish(skipWeeks(place(begin(withRelay), piano, tea).runFor(1_000)).runFor(COMMIT_MS.piano)),
+  () => finish(holdUpPiano((world) => skipWeeks(place(world, tea).runFor(1_000)))),
+  () => finish(holdUpPiano((world) => restarts(place(world, tea).runFor(1_000), 'relay'))),
+  () => finish(holdUpPiano((world) => place(skipIds(world), tea))),
+  () => finish(holdUpPiano((world) => skipWeeks(place(skipIds(world), tea).runFor(1_000)))),
 );
+
+/** Places the order for the piano, and only lets it commit a while after `meanwhile`. */
+function holdUpPiano(meanwhile: (world: Simulation) => void): Simulation {
+  const world = place(begin(withRelay), piano).runFor(50);
+  meanwhile(world);
+  return world.runFor(5_000).fire('db', piano.id);
+}
 
 example(
   'consumer-crash',

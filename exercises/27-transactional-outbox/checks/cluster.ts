@@ -64,6 +64,11 @@ export class Database extends Process<Message> {
     else this.commit(name);
   }
 
+  /** A large transaction inserts so many rows, and rolls back. */
+  wasteIds(count: number): void {
+    this.#lastRowId += count;
+  }
+
   override timeout(name: string): void {
     this.commit(name);
   }

@@ -1,5 +1,5 @@
 // What must hold. Each check reads a run's notes, and fails with a sentence and the events to mark in the diagram.
-import { LEAP_MS, stuck, type Trace, type TraceEvent, violated } from '#harness';
+import { count, LEAP_MS, stuck, type Trace, type TraceEvent, violated } from '#harness';
 import type { Message, Order } from '../transactional-outbox.ts';
 import type { Noted } from './cluster.ts';
 
@@ -79,6 +79,9 @@ function listPrices(events: readonly Order[]): string {
   return prices.length > 0 && prices.length <= MAX_LISTED_PRICES ? ` (${prices.join(', ')})` : '';
 }
 
+/** So many later ids that a relay may have stopped looking for a row. */
+const MANY_IDS = 100;
+
 /** In the end, each committed order is in the log. */
 export function checkAllPublished(trace: Trace): void {
   const inLog = new Set(findNotes(trace, 'appended').map(({ about }) => about.appended.id));
@@ -87,7 +90,10 @@ export function checkAllPublished(trace: Trace): void {
   const { id } = commit.about.committed;
   const insert = findNotes(trace, 'inserted').find(({ about }) => about.inserted.event.id === id);
   if (!insert) violated(`shop saved ${id}, but put no event into the outbox.`, trace, commit);
-  const sentence = `relay never got row ${insert.about.inserted.rowId} into the log, although ${id} committed.`;
+  const { rowId } = insert.about.inserted;
+  const highest = findNotes(trace, 'inserted').at(-1)!.about.inserted.rowId;
+  const aboutIds = highest - rowId > MANY_IDS ? ` Later rows got ids up to ${count(highest)}.` : '';
+  const sentence = `relay never got row ${rowId} into the log, although ${id} committed.${aboutIds}`;
   const [leap, aboutLeap] = findLeap(trace);
   stuck(sentence + aboutLeap, trace, insert, leap, commit, ...findMissedChance(trace, commit));
 }

@@ -1,5 +1,6 @@
 // How a run begins and ends. Timers run by themselves, so a relay may work at its own pace.
 import {
+  count,
   crashAnywhere,
   type FaultPlan,
   leap,
@@ -9,7 +10,7 @@ import {
   type Simulation,
 } from '#harness';
 import type { Order, Shop } from '../transactional-outbox.ts';
-import type { shopAlone } from './cluster.ts';
+import type { Database, shopAlone } from './cluster.ts';
 import { checkAllPublished, checkAtRest, checkRevenue, checkSequence } from './invariants.ts';
 
 /** The time that the lesson allows for finishing, and how long the log then has to stay as it is. */
@@ -18,6 +19,9 @@ const QUIET_MS = 5_000;
 
 /** Longer than the time limits that people choose: ten minutes, a day, a month. */
 const LEAP_DAYS = 40;
+
+/** More than a relay looks back if it only remembers the last hundreds or thousands of ids. */
+const SKIPPED_IDS = 12_000;
 
 export function begin(processes: typeof shopAlone, faults: FaultPlan = []): Simulation {
   return simulate<Process<never>>({ processes, faults, maxEvents: 200_000 });
@@ -33,6 +37,12 @@ export function place(world: Simulation, ...orders: Order[]): Simulation {
 export function skipWeeks(world: Simulation): Simulation {
   leap(world, LEAP_DAYS * LEAP_MS.days, (id) => id !== 'db');
   return world;
+}
+
+/** The outbox's ids jump ahead, and leave a wide gap for good. */
+export function skipIds(world: Simulation): Simulation {
+  const label = `rolls back an import of ${count(SKIPPED_IDS)} rows`;
+  return world.call('db', label, (db) => (db as Database).wasteIds(SKIPPED_IDS));
 }
 
 /** Gives the processes time to finish, and then judges the whole run. */

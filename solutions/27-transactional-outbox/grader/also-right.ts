@@ -10,7 +10,7 @@ export default alsoRight(
   {
     'leaves the rows in the outbox, and remembers each confirmed one': [
       ['  /** TODO 2', '  done = new Set<number>();\n\n  /** TODO 2'],
-      [PUBLISHES, `if (!this.done.has(rowId)) ${PUBLISHES}`],
+      [PUBLISHES, `if (this.done.has(rowId)) continue;\n      ${PUBLISHES}`],
       ["this.send('db', { type: 'delete', rowId });", 'this.done.add(rowId);'],
     ],
     'lets a late reply move its offset back': ['offset !== this.offset', 'offset > this.offset'],
@@ -28,6 +28,28 @@ export default alsoRight(
     'saves its offset by itself, after the revenue and the ids': [
       ['this.disk.flush();', "this.disk.flush();\n    this.disk.write('offset', this.offset);"],
       ['saved.offset;', "this.disk.read<number>('offset') ?? 0;"],
+    ],
+  },
+  {
+    'selects from its oldest gap, and looks at its confirmations at the next poll': [
+      [
+        '  /** TODO 2',
+        '  highestDone = 0;\n  gaps = new Set<number>();\n  confirmed: number[] = [];\n\n  /** TODO 2',
+      ],
+      [
+        "this.send('db', { type: 'select', after: 0 });",
+        `for (const id of this.confirmed.splice(0)) {
+      while (this.highestDone < id) this.gaps.add(++this.highestDone);
+      this.gaps.delete(id);
+    }
+    const [oldest = this.highestDone + 1] = this.gaps;
+    this.send('db', { type: 'select', after: oldest - 1 });`,
+      ],
+      [
+        PUBLISHES,
+        `if (rowId <= this.highestDone && !this.gaps.has(rowId)) continue;\n      ${PUBLISHES}`,
+      ],
+      ["this.send('db', { type: 'delete', rowId });", 'this.confirmed.push(rowId);'],
     ],
   },
 );

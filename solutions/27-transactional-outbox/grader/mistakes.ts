@@ -140,6 +140,40 @@ export default mistakes({
     breaks: 'late-commit',
     lesson: 'A slow transaction looks like one that has rolled back, however long the relay waits.',
   },
+  'only looks back a thousand ids': {
+    edit: [
+      ['  /** TODO 2', '  highest = 0;\n\n  /** TODO 2'],
+      ['after: 0', 'after: Math.max(0, this.highest - 1_000)'],
+      [DELETES, `${DELETES}\n    this.highest = Math.max(this.highest, rowId);`],
+    ],
+    breaks: 'late-commit',
+    lesson: 'Other transactions can use up any number of ids while a slow one is open.',
+  },
+  'begins after its highest id when it restarts': {
+    edit: [
+      ['  /** TODO 2', '  from: number | undefined;\n\n  /** TODO 2'],
+      ['after: 0', "after: (this.from ??= this.disk.read<number>('highest') ?? 0)"],
+      [DELETES, `${DELETES}\n    this.disk.write('highest', rowId);\n    this.disk.flush();`],
+    ],
+    breaks: 'late-commit',
+    lesson:
+      'While the relay runs, it finds a row that commits late. But after a crash, it has only the highest id.',
+  },
+  'deletes the last batch at the next poll, if any of it was confirmed': {
+    edit: [
+      ['  /** TODO 2', '  batch: number[] = [];\n  isConfirmed = false;\n\n  /** TODO 2'],
+      [DELETES, 'this.isConfirmed = true;'],
+      [PUBLISHES, `${PUBLISHES}\n      this.batch.push(rowId);`],
+      [
+        "this.send('db', { type: 'select', after: 0 });",
+        `for (const rowId of this.batch.splice(0)) if (this.isConfirmed) ${DELETES}
+    this.isConfirmed = false;
+    this.send('db', { type: 'select', after: 0 });`,
+      ],
+    ],
+    breaks: 'late-commit',
+    lesson: 'Each event of a batch travels alone, so a confirmation only speaks for its own row.',
+  },
 
   // ── The consumer ─────────────────────────────────────────────────────────────────────────────
   'saves its offset first, by itself': {
