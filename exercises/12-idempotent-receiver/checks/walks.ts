@@ -60,47 +60,52 @@ function checkForgets(protocol: AccountProtocol, steps: readonly Step[]): void {
   }
 }
 
-/** When a burst comes: thousands of requests at once. */
-const BURST_MS = 900;
+/** When the two bursts come, each with thousands of requests at once. */
+const BURSTS_MS = [900, 4_900] as const;
 
 /**
- * A burst of one client, and one of many. Its first and last requests come again. Then all of them have to be gone at
- * the first `expire` that the lesson allows, after as few calls as possible.
+ * Plays a burst, whose first and last requests come again. Then all of them have to be gone at the first `expire` that
+ * the lesson allows, after as few calls as possible. The requests around the burst are numbered from `seq`.
  */
-function checkBursts(protocol: AccountProtocol): void {
-  const first = { ...TEMPLATE, at: BURST_MS };
-  // Bob's request 1 comes before the burst, which may use his next numbers. This one comes right after it.
-  const last = { ...first, seq: BURST.batches * BURST.batchSize + 2 };
+function checkBurst(feed: Feed, at: number, seq: number, burst: NonNullable<Step['burst']>): void {
+  const first = { ...TEMPLATE, seq, at };
+  // Bob's first request comes before the burst, which may use his next numbers. This one comes right after it.
+  const last = { ...first, seq: seq + BURST.batches * BURST.batchSize + 1 };
   const [carol, dave] = [
     { ...first, client: 'carol' },
     { ...first, client: 'dave' },
   ];
   const copies = [first, carol, last, dave];
-  const later = [1_000, 2_000, BURST_MS + FORGOTTEN_MS + 1].map((at, i) => ({
+  const later = [100, 1_100, FORGOTTEN_MS + 1].map((afterMs, i) => ({
     ...TEMPLATE,
     client: 'alice',
-    seq: i + 1,
-    at,
+    seq: seq + i,
+    at: at + afterMs,
   }));
-  for (const burst of [
-    (nth: number) => ({ client: 'bob', seq: TEMPLATE.seq + nth }),
-    (nth: number) => ({ client: `kiosk${nth}`, seq: 1 }),
-  ]) {
-    const feed = new Feed(protocol);
-    feed.play([first, carol, { ...last, burst }, dave, ...copies, ...later]);
-    checkForgotten(feed.world.trace, feed.judge());
-  }
+  feed.play([first, carol, { ...last, burst }, dave, ...copies, ...later]);
+  checkForgotten(feed.world.trace, feed.judge());
+}
+
+/** A server gets a burst of one client, and when it has forgotten that, a burst of many. */
+function checkBursts(protocol: AccountProtocol): void {
+  const feed = new Feed(protocol);
+  checkBurst(feed, BURSTS_MS[0], 1, (nth) => ({ client: 'bob', seq: 1 + nth }));
+  checkBurst(feed, BURSTS_MS[1], 3_000, (nth) => ({ client: `kiosk${nth}`, seq: 1 }));
 }
 
 /** Under a steady load, the state stops growing. And the highest load is remembered and forgotten like any other. */
 export function longLife(protocol: AccountProtocol): void {
-  const log = Array.from({ length: 60 }, (_, i) => ({
+  // The log ends as a second begins, so `expire` has just run.
+  const log = Array.from({ length: 61 }, (_, i) => ({
     ...TEMPLATE,
     seq: i + 1,
-    command: 1,
+    // Otherwise the first reply would equal the later amounts, and couldn't be recognised on disk.
+    command: (i === 0 ? 2 : 1) * RECOGNISABLE_AMOUNT,
     at: i * 500,
   }));
-  checkSteady(new Feed(protocol).play(log).world.trace);
+  const feed = new Feed(protocol).play(log);
+  checkSteady(feed.world.trace);
+  checkForgotten(feed.world.trace, feed.judge());
   checkBursts(protocol);
 }
 

@@ -227,6 +227,7 @@ export default mistakes({
   'never forgets': {
     edit: ['if (at - done.at > sessionMs) delete this.state.done[request];', ''],
     breaks: 'forgets',
+    breaksNoOther: true,
     isUnsafe: false,
     lesson: 'Clients come and go, but their replies stay. Some day the disk is full.',
   },
@@ -408,14 +409,14 @@ export default mistakes({
   },
   'drops the replies of yesterday when it starts': {
     edit: [
-      '  /** TODO 1',
-      `  override start(): void {
-    for (const [request, done] of Object.entries(this.state.done)) {
-      if (this.now() - done.at > 86_400_000) delete this.state.done[request];
-    }
+      EXPIRES,
+      `${EXPIRES}
   }
 
-  /** TODO 1`,
+  override start(): void {
+    for (const [request, done] of Object.entries(this.state.done)) {
+      if (this.now() - done.at > 86_400_000) delete this.state.done[request];
+    }`,
     ],
     breaks: 'same-time',
     needs: 'a server that is down for days, and has missed a retry',
