@@ -8,8 +8,8 @@ export default alsoRight(
   {
     'only merges concurrent carts': [
       MERGES,
-      `const order = compare(a.seen, b.seen);
-  if (order !== 'concurrent') return order === 'before' ? b : a;
+      `const relation = compare(a.seen, b.seen);
+  if (relation !== 'concurrent') return relation === 'before' ? b : a;
   ${MERGES}`,
     ],
     'replaces the old entries of an item': [
