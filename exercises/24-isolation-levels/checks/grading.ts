@@ -12,5 +12,5 @@ gradedBy({
   'snapshot-reads': { invariants: ['one snapshot'], covers },
   'snapshot-isolation': { explains: ['first committer wins'], covers },
   serializable: { covers },
-  'no-needless-abort': { explains: ['needless abort'], covers },
+  'no-needless-abort': { explains: ['needless abort'], judges: ['overcautious abort'], covers },
 });

@@ -4,6 +4,7 @@ import {
   breaksRule,
   declareRules,
   failsWithAnomaly,
+  isJudged,
   isolated,
   show,
   type Trace,
@@ -30,6 +31,7 @@ declareRules({
     'first committer wins',
     'needless abort',
   ],
+  optional: ['overcautious abort'],
 });
 
 /** Returns an invariant that holds the whole history to one level, and explains a failure by its anomaly. */
@@ -280,11 +282,14 @@ function checkFirstCommitter({ trace, history, sends, transaction: second }: Run
 /** Judges the answer to a client's commit. A database that aborts everything has no anomalies, so an abort needs a rival. */
 function checkAbort({ trace, history, sends, transaction: refused }: RunSoFar): void {
   if (refused.outcome !== 'aborted') return;
+  const overlapping = history.filter(
+    (other) => other !== refused && (other.endedAt ?? Infinity) > refused.beganAt,
+  );
   const isRival = (other: ClientTransaction) =>
-    other.outcome !== 'aborted' &&
-    (other.endedAt ?? Infinity) > refused.beganAt &&
-    conflicts(refused, other, refused.level);
-  if (history.some(isRival)) return;
+    other.outcome !== 'aborted' && conflicts(refused, other, refused.level);
+  if (overlapping.some(isRival)) return;
+  // The client can try again when the others have ended. If it was alone already, it may never get its commit.
+  if (overlapping.length > 0 && !isJudged('overcautious abort')) return;
   const sentence = `db aborted ${refused.name} without need. ${NO_RIVAL[refused.level]}`;
   breaksRule('needless abort', sentence, trace, sends.at(-1));
 }

@@ -1,5 +1,5 @@
 // Plays a schedule one step at a time. rules.ts judges what the clients have seen.
-import { covered, simulate, type Simulation } from '#harness';
+import { covered, LEAP_MS, simulate, type Simulation } from '#harness';
 import { Database, type Level } from '../isolation-levels.ts';
 import { Client, type Step } from './client.ts';
 import { type ClientTransaction, conflicts, messagesOf, transactionsIn } from './history.ts';
@@ -9,6 +9,9 @@ export type World = Simulation<Database | Client>;
 
 /** It reads every key in the end, which shows the final order of the appends. */
 const AUDIT = 'audit';
+
+/** How long a `wait` takes: longer than the limits that people choose for the age of a version or a transaction. */
+const WAIT_MS = 40 * LEAP_MS.days;
 
 export const covers = { 'two open transactions use one key': 20 };
 
@@ -45,6 +48,7 @@ export function playAt(level: Level, others: Readonly<Record<string, Level>> = {
     /** The level of each open transaction. */
     const open = new Map<string, Level>();
     const play = (who: string, step: Row['step']) => {
+      if (step === 'wait') return void world.stepClock('db', WAIT_MS);
       if (step.startsWith('use ')) {
         chosen[who] = step.slice('use '.length) as Level;
         return;

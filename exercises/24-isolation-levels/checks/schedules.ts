@@ -7,8 +7,8 @@ import type { Step } from './client.ts';
 /** A client's first step begins a transaction, and so does its first step after a commit or an abort. */
 export interface Row {
   readonly who: string;
-  /** `use` chooses the level of the transactions that the client begins from now on. */
-  readonly step: Step | `use ${Level}`;
+  /** `use` chooses the level of the transactions that the client begins from now on. In a `wait`, weeks pass. */
+  readonly step: Step | `use ${Level}` | 'wait';
   /** Makes the step a transaction of its own, which commits and is repeated so many times. */
   readonly times?: number;
 }
@@ -89,7 +89,8 @@ export function schedules(
         begin(who, isShort && avoidsConflicts ? 'read committed' : levels && draw.pick(levels));
         access(who, !draw.chance(isShort ? 5 : 2), draw.pick(keys));
         if (isShort) end(who);
-      } else if (draw.chance(4)) end(who, draw.chance(6));
+      } else if (draw.chance(25)) rows.push({ who, step: 'wait' });
+      else if (draw.chance(4)) end(who, draw.chance(6));
       // Real transactions often change what they have just read.
       else access(who, draw.chance(2), draw.chance(3) ? lastKey : draw.pick(keys));
     }
@@ -100,6 +101,7 @@ export function schedules(
 }
 
 export function inWords({ who, step, times }: Row): string {
+  if (step === 'wait') return `${who}: wait for weeks`;
   if (times === undefined) return `${who}: ${step}`;
   return `${who}: ${step} and commit${times === 1 ? '' : `, ${times} times`}`;
 }
@@ -118,17 +120,18 @@ export function longReader(times: number): { readonly rows: readonly Row[] } {
 }
 
 /**
- * Alice reads x and appends to y, and Bob takes these steps. After his commit, Carol commits
- * dozens of times to another key before Alice may end, so a database that only remembers recent commits has forgotten his.
+ * Alice reads x, and Bob takes these steps. After his commit, weeks pass, and Carol commits dozens of times to another key.
+ * Only then does Alice append to y, so a database that only remembers recent commits has forgotten his.
  */
 export function longWriter(...steps: readonly Step[]): { readonly rows: readonly Row[] } {
   return {
     rows: [
       { who: 'alice', step: 'read x' },
-      { who: 'alice', step: 'append to y' },
       ...steps.map((step) => ({ who: 'bob', step })),
       { who: 'bob', step: 'commit' },
+      { who: 'alice', step: 'wait' },
       { who: 'carol', step: 'append to z', times: 40 },
+      { who: 'alice', step: 'append to y' },
     ],
   };
 }

@@ -180,6 +180,19 @@ export default mistakes({
     lesson:
       "A version can only go once no open transaction's snapshot needs it, however old it is.",
   },
+  'drops a version an hour after it was replaced': {
+    edit: [
+      ['  commits = 0;', '  commits = 0;\n  committedAt: number[] = [];'],
+      ['this.commits++;', 'this.commits++;\n    this.committedAt[this.commits] = this.now();'],
+      [
+        ADDS_VERSION,
+        `${ADDS_VERSION}.filter((_, nth, all) => !all[nth + 1] || this.now() - this.committedAt[all[nth + 1]!.commit]! < 3_600_000)`,
+      ],
+    ],
+    breaks: 'snapshot-reads',
+    lesson:
+      'A transaction can stay open for longer than that. Its snapshot then has a hole, and nothing tells it so.',
+  },
   'forgets its own appends in a snapshot': {
     edit: [VISIBLE, 'return visible?.items ?? [];'],
     breaks: 'snapshot-reads',
@@ -255,6 +268,7 @@ export default mistakes({
   'aborts after any other commit': {
     edit: [READ_CONFLICT, 'this.commits > transaction.snapshot'],
     breaks: 'no-needless-abort',
+    breaksNoOther: true,
     lesson: 'That is serializable, but then no two writers can overlap, even on different keys.',
   },
   'checks its reads at snapshot isolation, too': {
