@@ -12,7 +12,7 @@ import {
   stuck,
   talk,
 } from '#harness';
-import { type AppendEntriesReply, heartbeatMs, type RaftServer } from '../replicated-log.ts';
+import { heartbeatMs, type RaftServer } from '../replicated-log.ts';
 import { MAX_EVENTS } from './cluster.ts';
 import {
   lastIndexIn,
@@ -22,14 +22,12 @@ import {
   sharedPrefixLength,
 } from './state.ts';
 import { describeLastMessage, showLog, whyGivenUp } from './wording.ts';
+import { awaitWrites, knownLogOf, lacksLastWrite } from './writes.ts';
 
 /** Heartbeats without any progress, until a run counts as stuck. */
 export const MAX_IDLE_HEARTBEATS = 20;
 
-/**
- * A server's log in memory. Verbs use it to see what a leader has to send, because its disk may lag behind. Invariants
- * don't.
- */
+/** The given field `log`, which has the entries that a heartbeat may name, even if they're neither saved nor sent yet. */
 export const logInMemory = (run: RaftRun, id: ProcessId) =>
   (run.machine(id).instance as RaftServer).log;
 export const others = (run: RaftRun, id: ProcessId) =>
@@ -63,32 +61,49 @@ export function campaign(run: RaftRun, id: ProcessId): void {
  */
 export function deliverNewest(run: RaftRun, id: ProcessId, peer: ProcessId): Sent {
   const requests = run.newest(id, peer);
-  return roundTrip(run, id, requests.length > 0 ? requests : awaitHeartbeat(run).waiting(id, peer));
+  const sent = requests.length > 0 ? requests : awaitHeartbeat(run).waiting(id, peer);
+  return [...roundTrip(run, id, sent), ...lateReplies(run, id, peer)];
 }
 
 /**
- * Lets a leader and a follower talk until the follower has confirmed the leader's whole log, or knows a later term.
- * Returns its last reply, undelivered. Fails the test if the two make no progress.
+ * The replies that a peer has sent from a timer. No obligation waits for its no to a leader whose term is over, because it
+ * may ignore that leader, so that no is awaited here.
+ */
+function lateReplies(run: RaftRun, leader: ProcessId, peer: ProcessId): Sent {
+  const { history } = run;
+  if (history.state.leads[leader] && knowsLaterTerm(run, peer, leader)) {
+    const link = { by: peer, peer: leader };
+    const request = history.sinceCrashOf(peer).last('got AppendEntries', link);
+    if (request) run.until(() => history.since(request).last('AppendEntriesReply', link));
+  }
+  return run.waiting(peer, leader);
+}
+
+/**
+ * Lets a leader and a follower talk until the follower has confirmed the leader's whole log, with its last write, or knows
+ * a later term. Returns its last reply, undelivered. Fails the test if the two make no progress.
  */
 export function catchUp(run: RaftRun, leader: ProcessId, peer: ProcessId): Sent {
+  awaitWrites(run, [leader]);
   requireLeader(run, leader);
   const { history } = run;
   const term = history.state.leads[leader]!;
   const news = history.since({ index: run.trace.length - 1 });
-  const lastLogIndex = () => logInMemory(run, leader).length;
-  const confirmsAll = (reply: Omit<AppendEntriesReply, 'type'>) =>
-    reply.success && reply.matchIndex >= lastLogIndex();
   const visited = new Set<string>();
-  const visit = (how: unknown, index: number) =>
-    visited.add(`${how} ${Math.max(0, Math.min(index, lastLogIndex()))}`);
   let answers: Sent = [];
+  const hasConfirmedAll = () => {
+    const last = news.last('AppendEntriesReply', { by: peer, peer: leader });
+    if (!last?.success) return false;
+    const { length } = knownLogOf(history, leader);
+    if (last.matchIndex >= length) return true;
+    // Once a leader knows that a follower has its whole log, its heartbeats needn't ask about the log's end again.
+    const known = history.all('got AppendEntriesReply', { by: leader, peer, term, success: true });
+    return known.some(({ matchIndex }) => matchIndex >= length);
+  };
   const isOver = () => {
     if (!news.last('got AppendEntries', { by: peer, peer: leader })) return false;
     if (knowsLaterTerm(run, peer, leader)) return true;
-    // Once a leader knows that a follower has its whole log, its heartbeats needn't ask about the log's end again.
-    const known = history.all('got AppendEntriesReply', { by: leader, peer, term });
-    const last = news.last('AppendEntriesReply', { by: peer });
-    return last && (confirmsAll(last) || (last.success && known.some(confirmsAll)));
+    return hasConfirmedAll() && !lacksLastWrite(history, leader);
   };
   const beganMs = run.nowMs;
   const playRound = () => {
@@ -102,6 +117,9 @@ export function catchUp(run: RaftRun, leader: ProcessId, peer: ProcessId): Sent 
     if (isOver()) return;
     deliverEach(run, answers);
     answers = [];
+    const { length } = knownLogOf(history, leader);
+    const visit = (how: unknown, index: number) =>
+      visited.add(`${how} ${Math.max(0, Math.min(index, length))}`);
     // Going back or forward through the log is progress. So is a crash, after which a server has to begin again.
     for (const { prevLogIndex } of round.all('got AppendEntries')) visit('asked', prevLogIndex);
     for (const { success, matchIndex } of round.all('AppendEntriesReply'))
@@ -109,8 +127,11 @@ export function catchUp(run: RaftRun, leader: ProcessId, peer: ProcessId): Sent 
     return `${visited.size} ${history.all('crash').length}`;
   };
   const patienceMs = MAX_IDLE_HEARTBEATS * heartbeatMs;
-  if (talk(run, leader, { isOver, playRound, patienceMs })) return answers;
+  if (talk(run, leader, { isOver, playRound, patienceMs }))
+    return [...answers, ...lateReplies(run, leader, peer)];
   requireLeader(run, leader);
+  // The leader has dropped a write, which is for the rows about clients to judge.
+  if (hasConfirmedAll()) return [];
   return failNeverCaughtUp(run, leader, peer, news);
 }
 
@@ -125,7 +146,7 @@ function failNeverCaughtUp(
   news: RaftHistory,
 ): never {
   const { history } = run;
-  const [leaderLog, peerLog] = [logInMemory(run, leader), history.state.logs[peer]!];
+  const [leaderLog, peerLog] = [knownLogOf(history, leader), history.state.logs[peer]!];
   const firstMissing = sharedPrefixLength(leaderLog, peerLog) + 1;
   const last = history.last('AppendEntries', { by: leader, peer });
   if (!last) {

@@ -4,6 +4,7 @@
 import {
   ANY,
   fails,
+  GRACE_MS,
   hangs,
   impossible,
   type PlayedRow,
@@ -54,9 +55,14 @@ export function expectLog(run: RaftRun, id: ProcessId, { who: sender, answers }:
  * what's wrong with that.
  */
 export function expectApplied(run: RaftRun, id: ProcessId, cell: string): void {
-  const { committed, applied, maxTerms } = run.history.state;
-  const actual = withoutNoOps(committed.slice(0, applied[id])).map(({ command }) => command);
   const expected = cell === 'nothing' ? [] : cell.split(' ').map((word) => commandOf(run, word));
+  const appliedSoFar = () => {
+    const { committed, applied } = run.history.state;
+    return withoutNoOps(committed.slice(0, applied[id])).map(({ command }) => command);
+  };
+  run.until(() => appliedSoFar().length >= expected.length);
+  const { committed, maxTerms } = run.history.state;
+  const actual = appliedSoFar();
   const hasAll = expected.every((command, i) => command === actual[i]);
   const areOld = committed.every(({ term }) => term < maxTerms[id]!);
   if (
@@ -122,9 +128,12 @@ export function expectWrites(run: RaftRun, who: ProcessId, follower = who): void
 /** A client's last write has got this reply: `done`, `unknown`, or `ask s1` from a server that doesn't lead. */
 export function expectReply(run: RaftRun, who: ProcessId, expected: string): void {
   if (hasResigned(run)) impossible('a leader has stepped down');
-  if (expected === 'unknown') run.runFor(2 * patienceMs).settle();
   const { id, peer, command } = run.history.last('Write', { by: who })!;
-  const { outcome, leaderId } = run.history.last('WriteReply', { peer: who, id }) ?? {};
+  const findReply = () => run.history.last('WriteReply', { peer: who, id });
+  if (expected === 'unknown') run.runFor(2 * patienceMs).settle();
+  // How soon a leader applies a write is a rule of its own, so a late 'done' passes here.
+  const { outcome, leaderId } =
+    run.until(findReply, expected === 'done' ? patienceMs : GRACE_MS) ?? {};
   const heard = outcome === 'not leader' ? `ask ${leaderId ?? 'nobody'}` : outcome;
   const asked = `${who} asked ${peer} to write ${showCommand(command)}, and heard ${heard ? `'${heard}'` : 'nothing'}`;
   if (heard !== expected) fails(run, peer, `${asked}. She should have heard '${expected}'.`);

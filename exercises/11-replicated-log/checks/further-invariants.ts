@@ -9,12 +9,15 @@ import {
   firstRemoved,
   isSameEntry,
   type Log,
+  noted,
   type RaftFact,
+  type RaftHistory,
   type RaftRule,
   requestBehindRemoval,
   sharedPrefixLength,
 } from './state.ts';
-import { showEntryAt } from './wording.ts';
+import { showEntryAt, showLog } from './wording.ts';
+import { wasDeferred } from './writes.ts';
 
 /** The vote that a server grants with this fact, or gives to itself by asking for votes. */
 const voteCastIn = (fact: RaftFact) =>
@@ -61,28 +64,80 @@ export const removesOnlyConflicts: RaftRule = (fact, history, next) => {
   return [`${what}, although ${request.peer} leads, and has the same one. It may be committed.`];
 };
 
+/** The terms in a log never go down, because an election only looks at the term of a log's last entry. */
+export const termsOnlyRise: RaftRule = (fact, { state }, { logs }) => {
+  const { by } = fact;
+  if (logs === state.logs) return;
+  const log = logs[by]!;
+  const index = 1 + log.findIndex(({ term }, i) => i > 0 && term < log[i - 1]!.term);
+  if (!index) return;
+  return [
+    `${by} saved ${showEntryAt(index, log)}${when(fact)}, behind an entry of a later term. Its log is ${showLog(log)}, so it looks older than it is, and ${by} may vote for a server that lacks committed entries.`,
+  ];
+};
+
+/**
+ * A yes that had to wait still answers a request of its own term. Only the term tells a leader that a yes is about the log
+ * that it has now. A yes that comes at once is left to the rule `refusesOldTerms`.
+ */
+export const lateYesKeepsItsTerm: RaftRule = (reply, history) => {
+  if (reply.type !== 'AppendEntriesReply' || !reply.success) return;
+  const { by, peer, term } = reply;
+  if (history.causeOf(reply, 'got AppendEntries')) return;
+  const request = history.last('got AppendEntries', { by, peer });
+  if (!request || history.last('got AppendEntries', { by, peer, term })) return;
+  return [
+    `${by} said yes in term ${term}${when(reply)}, but to ${peer}'s message from term ${request.term}. If ${peer} leads again by now, it takes that for a yes to its new entries.`,
+    request,
+  ];
+};
+
+type GotWrite = RaftFact<'got Write'>;
+
 /** 'done' means that the entry for this write is applied, and 'not leader' that there's none. */
 export const answersAreTrue: RaftRule = (reply, history, { logs, committed, applied }) => {
   if (reply.type !== 'WriteReply' || reply.outcome === 'unknown') return;
   const { by, peer, id, outcome } = reply;
   const write = history.last('got Write', { id, by, peer });
   if (!write) return [`${by} answered ${peer}'s write number ${id}, which it never got.`];
-  /** Whether a log has the entry that the server would have added for this copy of the write. */
-  const hasEntryFor = (copy: typeof write, log: Log, upTo = log.length) => {
-    const before = history.stateBefore(copy);
-    const entry = { term: before.leads[by]!, command: copy.command };
+  /** Whether a log has an entry that the server may have added for the write, in the term that it led from this fact on. */
+  const hasEntrySince = (fact: RaftFact, log: Log, upTo = log.length) => {
+    const before = history.stateBefore(fact);
+    const entry = { term: noted(fact).leads ?? before.leads[by]!, command: write.command };
     return log.slice(before.logs[by]!.length, upTo).some((each) => isSameEntry(each, entry));
   };
-  const isApplied = (copy: typeof write) => hasEntryFor(copy, committed, applied[by]);
+  const isAppliedSince = (fact: RaftFact) => hasEntrySince(fact, committed, applied[by]);
+  const isApplied = (copy: GotWrite) =>
+    isAppliedSince(copy) || winsWhileQueued(copy, history).some(isAppliedSince);
   const copies = () => history.all('got Write', { id, by, peer });
   if (outcome === 'done' && !isApplied(write) && !copies().some(isApplied))
     return [
       `${by} told ${peer}${when(reply)} that '${write.command}' is done, but hadn't applied it.`,
       write,
     ];
-  if (outcome !== 'not leader' || !hasEntryFor(write, logs[by]!)) return;
+  if (outcome !== 'not leader' || !hasEntrySince(write, logs[by]!)) return;
+  if (wasDeferred(write, history) && areForEarlierWrites(write, logs[by]!, history)) return;
   return [
     `${by} took '${write.command}' into its log in term ${history.stateBefore(write).leads[by]}, but told ${peer}${when(reply)} that it doesn't lead. So the client writes it again, and the log may have it twice.`,
     write,
   ];
 };
+
+/** The elections that a server has won since a write that it may have queued. It may add the write in any of those terms. */
+function winsWhileQueued(write: GotWrite, history: RaftHistory): readonly RaftFact[] {
+  if (!wasDeferred(write, history)) return [];
+  const notes = history.since(write).all('note', { by: write.by });
+  return notes.filter((note) => noted(note).leads);
+}
+
+/** Whether the writes that were ahead of this one in a queue can account for all entries with its command and term. */
+function areForEarlierWrites(write: GotWrite, log: Log, history: RaftHistory): boolean {
+  const { by, command, index } = write;
+  const term = history.stateBefore(write).leads[by]!;
+  const earlier = history
+    .all('got Write', { by, command })
+    .filter(
+      (each) => each.index < index && [0, term].includes(history.stateBefore(each).leads[by]!),
+    );
+  return log.filter((entry) => isSameEntry(entry, { term, command })).length <= earlier.length;
+}

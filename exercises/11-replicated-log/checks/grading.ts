@@ -23,14 +23,18 @@ gradedBy({
   'late-messages': { explains: ['refusesOldTerms', 'removesOnlyConflicts'] },
   'commit-index': { explains: ['announcesOnlyMajorities'] },
   committed: {
-    explains: ['commitNeedsMajority', 'stateMachineSafety', 'followerApplies', 'leaderCommits'],
+    explains: ['commitNeedsMajority', 'stateMachineSafety'],
+    judges: ['followerApplies', 'leaderCommits'],
   },
-  'figure-8': { explains: ['leaderCompleteness'], judges: ['countsOnlyOwnTerm'] },
+  'figure-8': {
+    explains: ['leaderCompleteness', 'lateYesKeepsItsTerm'],
+    judges: ['countsOnlyOwnTerm'],
+  },
   'survives-crash': {
     explains: ['staysDone', 'confirmsOnlySaved', 'oneVotePerTerm', 'termSurvivesCrash'],
   },
   'honest-answers': {
-    explains: ['answersAreTrue', 'onlyLeadersSendEntries'],
+    explains: ['answersAreTrue', 'onlyLeadersSendEntries', 'termsOnlyRise'],
     judges: RULES_FOR_CLIENTS,
   },
 
@@ -42,7 +46,7 @@ gradedBy({
   },
   'same-order': { invariants: ['stateMachineSafety', 'appliesInOrder'], covers },
   // Only its flood shows whether a busy leader sends clients away.
-  'famous-failures': { judges: RULES_FOR_CLIENTS },
+  'famous-failures': { judges: [...RULES_FOR_CLIENTS, 'outlastsShortSilence'] },
 
   'every-order': { covers: ['a new leader committed a write'] },
 });

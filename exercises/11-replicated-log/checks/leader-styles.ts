@@ -75,7 +75,7 @@ abstract class RewritingLeader extends ScriptedServer {
 }
 
 /**
- * Before it sends several entries, this leader asks whether the follower has the one before them. Then it goes back
+ * Before it sends several entries or an empty one, this leader asks whether the follower has the one before them. Then it goes back
  * further than it has to, and sends one entry at a time.
  */
 class ProbingLeader extends RewritingLeader {
@@ -86,8 +86,9 @@ class ProbingLeader extends RewritingLeader {
     const hasAsked = this.#asked.has(question);
     this.#asked.add(question);
     const last = message.prevLogIndex + message.entries.length;
-    const isMany = message.entries.length > 1;
-    if ((isMany && !hasAsked) || last === 0) return [rewrite(message, { entries: [] })];
+    // A leader that begins with an empty entry would otherwise never send a heartbeat that doesn't fit.
+    const asksFirst = message.entries.length > 1 || message.entries[0]?.command === '';
+    if ((asksFirst && !hasAsked) || last === 0) return [rewrite(message, { entries: [] })];
     const first = Math.max(0, Math.min(message.prevLogIndex, last - 1) - EXTRA_STEPS_BACK);
     return times(last - first, (nth) => {
       const prevLogIndex = first + nth;

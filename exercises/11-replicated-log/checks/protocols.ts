@@ -67,6 +67,8 @@ export function stagesOf(invariants: Invariants) {
   const all = {
     ...ofCommits,
     leaderCompleteness: ruleOf(invariants.leaderCompleteness),
+    termsOnlyRise: further.termsOnlyRise,
+    lateYesKeepsItsTerm: needsHistory(further.lateYesKeepsItsTerm),
     answersAreTrue: needsHistory(further.answersAreTrue),
     oneVotePerTerm: needsHistory(further.oneVotePerTerm),
     termSurvivesCrash: needsHistory(further.termSurvivesCrash),

@@ -180,6 +180,9 @@ export function crashWhileCatchingUp(): AnyRow[] {
 export const flood = (): AnyRow[] => [
   row('leaders wait for the heartbeat'),
   ...times(LARGE.many, (nth) => row(`leader gets w${nth} from ${clients[nth % 2]}`)),
+  // By now, even a leader with a queue has them all in its log, where they wait for a majority.
+  row(`wait ${heartbeatMs} ms`),
+  row('leader gets z from bob'),
   row(`alice retries ${LARGE.many / 2} back`),
   row('s1 replicates until answered', ['s2']),
   row('s1 repeats its first message', ['s2']),
@@ -191,18 +194,16 @@ export const flood = (): AnyRow[] => [
 /** s3 is silent for a thousand heartbeats, and then for weeks. Both times, its leader has to keep trying. */
 export function silence(): AnyRow[] {
   const talk = row('s1 sends one message', ['s2']);
-  const catchUpRows = [
-    row('lose all'),
-    row('s1 sends its log', servers),
-    row('s1 gets x'),
-    row('s1 replicates until answered', servers),
-  ];
+  const write = (ids: string[]) => [row('s1 gets x'), row('s1 replicates until answered', ids)];
+  const catchUpRows = [row('lose all'), row('s1 sends its log', servers), ...write(servers)];
   // A skipped day looks like silence to the leader. After this wait, the rules allow it to step down for that.
   const day = [row(`wait ${electionTimeoutMs.min} ms`), row('1 days later'), talk];
   return [
     row('s1 leads', servers),
     ...times(LARGE.many / 2, () => [row(`wait ${2 * heartbeatMs} ms`), talk]).flat(),
     ...catchUpRows,
+    // This entry is on its way to s3 for all those weeks.
+    ...write(['s2']),
     ...times(SILENT_DAYS, () => day).flat(),
     ...catchUpRows,
   ];

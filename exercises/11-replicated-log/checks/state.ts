@@ -165,6 +165,7 @@ export function firstRemoved({ type, by }: RaftFact, before: State, after: State
 /**
  * The request for which a server removes the entry at `index` from its disk. That's usually the one that it's handling. But a
  * server that saves a moment later may by then have got others, so it's the first unanswered one with the new entry.
+ * One that works through a queue answers in between, so there it's the last one with the new entry, or else the last of all.
  */
 export function requestBehindRemoval(
   write: RaftFact,
@@ -174,12 +175,14 @@ export function requestBehindRemoval(
 ) {
   const { by } = write;
   const newEntry = after.logs[by]![index - 1];
-  const unanswered = history.sinceCrashOf(by).since(history.last('AppendEntriesReply', { by }));
+  const requests = history.sinceCrashOf(by).all('got AppendEntries', { by });
+  const answeredAt = history.last('AppendEntriesReply', { by })?.index ?? -1;
   const bringsIt = ({ entries, prevLogIndex }: Omit<AppendEntries, 'type'>) =>
     newEntry && isSameEntry(entries[index - 1 - prevLogIndex], newEntry);
   return (
-    unanswered.all('got AppendEntries', { by }).find(bringsIt) ??
-    history.causeOf(write, 'got AppendEntries')
+    requests.find((each) => each.index > answeredAt && bringsIt(each)) ??
+    requests.findLast(bringsIt) ??
+    requests.at(-1)
   );
 }
 

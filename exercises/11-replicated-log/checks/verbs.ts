@@ -14,7 +14,6 @@ import {
   awaitHeartbeat,
   campaign,
   deliverNewest,
-  logInMemory,
   others,
   reached,
   requireLeader,
@@ -31,6 +30,7 @@ import { LEADER_STYLES, type ScriptedServer } from './leader-styles.ts';
 import { REPLICATE_UNTIL, sendLog, stillSent } from './replication.ts';
 import { canWin, isMajority, type RaftRun, votersFor } from './state.ts';
 import { showLog } from './wording.ts';
+import { awaitWrites, knownLogOf } from './writes.ts';
 
 /** `x`, or any text in quotes. */
 const COMMAND = /(?:[a-z]\w*|'[^']*')/.source;
@@ -65,6 +65,7 @@ export const verbs = [
 
   // A server asks for votes, and hears no answer.
   verb('{who} campaigns', { cells: [ANY] }, (run, row) => {
+    awaitWrites(run, run.history.members);
     campaign(run, row.who);
     for (const id of reached(row)) deliverNewest(run, row.who, id);
   }),
@@ -79,6 +80,7 @@ export const verbs = [
   verb('{who} sends {amount:one message|its log}[, {noAck}]', LOGS, (run, row) => {
     const acknowledge = (replies: Sent) => deliverEach(run, row.noAck ? [] : replies);
     if (row.amount === 'its log') return acknowledge(sendLog(run, row));
+    awaitWrites(run, [row.who]);
     for (const id of reached(row)) {
       acknowledge(deliverNewest(run, row.who, id));
       expectLog(run, id, row);
@@ -120,7 +122,8 @@ export const verbs = [
 
   // ── Clients ────────────────────────────────────────────────────────────────────────────────────
 
-  // `s1 gets x`, `s1 gets x and y from bob`. Each client numbers its own writes.
+  // `s1 gets x`, `s1 gets x and y from bob`. Each client numbers its own writes. A server may queue them, so the
+  // rows that depend on a write wait for it. This one doesn't, which lets several writes meet in a queue.
   verb(
     '{who} gets {commands}[ from {client:alice|bob}]',
     { own: ['takes it', 'not leader'] },
@@ -131,6 +134,7 @@ export const verbs = [
         says(run, client, who, { type: 'Write', id, command: commandOf(run, command) });
         deliverEach(run, run.newest(client, who));
       }
+      if (run.drawnCell(who)) awaitWrites(run, [who]);
       const refusal = news.last('WriteReply', { outcome: 'not leader' });
       if (refusal)
         expectPrediction(run, who, answers, 'not leader', `told ${client} that it doesn't lead`);
@@ -172,6 +176,7 @@ function elect(
   asked: readonly ProcessId[],
   term?: number,
 ): void {
+  awaitWrites(run, run.history.members);
   const { state } = run.history;
   const willing = asked.filter((id) => votersFor(who, state).includes(id));
   const against = asked.find((id) => answers.get(id) === 'votes' && !willing.includes(id));
@@ -194,8 +199,9 @@ function elect(
 
 function offerEntry(run: RaftRun, row: PlayedRow, index: number): void {
   const { who, answers } = row;
+  awaitWrites(run, [who]);
   requireLeader(run, who);
-  if (index > logInMemory(run, who).length) impossible(`${who}'s log has no entry ${index}`);
+  if (index > knownLogOf(run.history, who).length) impossible(`${who}'s log has no entry ${index}`);
   run
     .call(who, `sends only entry ${index}`, (server: ScriptedServer) => server.offerOnly(index))
     .settle();
@@ -221,6 +227,7 @@ const MAX_COPIES = 40;
 
 function repeatMessages(run: RaftRun, row: PlayedRow, which?: 'first' | 'last'): void {
   const { who: by } = row;
+  awaitWrites(run, [by, ...reached(row)]);
   for (const peer of reached(row)) {
     const arrived = run.history.all('got AppendEntries', { by: peer, peer: by });
     const requests = run.history

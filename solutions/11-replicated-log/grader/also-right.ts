@@ -1,5 +1,11 @@
 import { readFileSync } from 'node:fs';
 import { alsoRight } from '#harness';
+import {
+  appliesAfter,
+  everyServerQueuesWrites,
+  followerQueuesRequests,
+  leaderQueuesWrites,
+} from './queues.ts';
 
 /** The election that an attendee wrote in exercise 06, with its own log and its own heartbeats. */
 const own06 = readFileSync(
@@ -204,7 +210,7 @@ export default alsoRight(
     ],
     'tells its clients at once that it may be lost': [
       [
-        '  /** TODO 2 (§5.3)',
+        '  /** TODO 1 (§5.3)',
         `  override seeTerm(term: number): void {
     if (term > this.currentTerm) {
       for (const index of [...this.waiting.keys()]) this.answer(index, 'unknown');
@@ -212,7 +218,7 @@ export default alsoRight(
     super.seeTerm(term);
   }
 
-  /** TODO 2 (§5.3)`,
+  /** TODO 1 (§5.3)`,
       ],
     ],
   },
@@ -354,5 +360,14 @@ export default alsoRight(
         "      case 'flush':\n        return this.flush();\n      case 'election':\n        this.flush();\n",
       ],
     ],
+  },
+  {
+    // baidu/braft, node.cpp.
+    'queues writes while it leads, and adds them with one flush, as braft does': leaderQueuesWrites,
+    'applies entries a moment after they are committed': appliesAfter(5),
+  },
+  {
+    'queues every write before it looks whether it leads': everyServerQueuesWrites,
+    'queues each AppendEntries': followerQueuesRequests,
   },
 );

@@ -1,4 +1,10 @@
 import { mistakes } from '#harness';
+import {
+  appliesAfter,
+  followerQueuesRequests,
+  leaderQueuesWrites,
+  REFUSE_QUEUED_WRITE,
+} from './queues.ts';
 
 /** Moves in which s1 becomes the leader, and crashes with an entry that only it has. */
 const S1_CRASHES_WITH_X = [
@@ -30,7 +36,10 @@ export default mistakes({
       'Entries are numbered from 1, and arrays from 0. The entry after prevLogIndex is log[prevLogIndex].',
   },
   'sends only when there is something new': {
-    edit: ['?? 1) - 1;', '?? 1) - 1;\n    if (prevLogIndex === this.lastLogIndex) return;'],
+    edit: [
+      'prevLogIndex = (this.nextIndex.get(peer) ?? 1) - 1;',
+      'prevLogIndex = (this.nextIndex.get(peer) ?? 1) - 1;\n    if (prevLogIndex === this.lastLogIndex) return;',
+    ],
     breaks: 'repair',
     lesson:
       'A message without entries is the heartbeat. It keeps followers from campaigning, and tells them what is committed.',
@@ -589,6 +598,81 @@ export default mistakes({
     breaks: 'famous-failures',
     lesson:
       'A follower only speaks when it is asked. If it comes back and hears no heartbeat, it starts an election, and a working leader has to go.',
+  },
+
+  'steps down after two silent heartbeats': {
+    edit: [
+      [
+        '  /** TODO 1 (§5.3)',
+        '  lastAnswers = new Map<ProcessId, number>();\n\n  /** TODO 1 (§5.3)',
+      ],
+      [
+        '    this.onHeartbeatTimeout();\n  }',
+        '    this.lastAnswers = new Map(this.peers.map((peer) => [peer, this.now()]));\n    this.onHeartbeatTimeout();\n  }',
+      ],
+      [
+        '    const known = this.matchIndex',
+        '    this.lastAnswers.set(from, this.now());\n    const known = this.matchIndex',
+      ],
+      [
+        "    this.setTimer('heartbeat', heartbeatMs);",
+        `    const recent = [...this.lastAnswers.values()].filter((ms) => this.now() - ms < 2 * heartbeatMs);
+    if (2 * (recent.length + 1) <= this.everyone.length) {
+      this.state = 'follower';
+      return this.resetElectionTimer();
+    }
+    this.setTimer('heartbeat', heartbeatMs);`,
+      ],
+    ],
+    breaks: 'famous-failures',
+    breaksNoOther: true,
+    isUnsafe: false,
+    lesson:
+      'No follower would have given up on this leader yet. So two lost answers cost an election, and no write is done until that is over.',
+  },
+
+  // ── Work that waits for a timer ──────────────────────────────────────────────────────────────
+  'adds a queued write after it has stepped down': {
+    needs: 'a leader that is replaced while a write is in its queue',
+    edit: [
+      ...leaderQueuesWrites,
+      [REFUSE_QUEUED_WRITE, ''],
+      ['{ term: this.currentTerm, command }', '{ term, command }'],
+    ],
+    breaks: 'honest-answers',
+    isUnsafe: true,
+    lesson:
+      "It led when the write arrived, but a new leader's entries may have come since. So look again when the write's turn comes.",
+  },
+  'leaves its queue behind when it steps down': {
+    needs: 'a leader that is replaced while a write is in its queue',
+    edit: [
+      ...leaderQueuesWrites,
+      ['  addWrites(): void {', "  addWrites(): void {\n    if (this.state !== 'leader') return;"],
+    ],
+    breaks: 'honest-answers',
+    lesson:
+      'Only the first write in a queue sets the timer. If the queue is never emptied, this server adds no write when it leads again.',
+  },
+  'only checks the term before it queues a request': {
+    edit: [
+      ...followerQueuesRequests,
+      [
+        '        if (this.requests.length === 0)',
+        '        if (message.term < this.currentTerm) return this.reply(from, false, 0);\n        if (this.requests.length === 0)',
+      ],
+      ['request.term !== this.currentTerm || !fits', '!fits'],
+    ],
+    breaks: 'figure-8',
+    lesson:
+      "While a request waits, its follower may vote for another leader, or become one. Check the term when the request's turn comes.",
+  },
+  'applies only every 200 ms': {
+    edit: appliesAfter(200),
+    breaks: 'committed',
+    breaksNoOther: true,
+    isUnsafe: false,
+    lesson: "Nothing is lost, but a client only hears 'done' once its write is applied.",
   },
 
   // ── An election that people have brought along from exercise 06 ──────────────────────────────
