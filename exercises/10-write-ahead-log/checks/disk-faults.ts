@@ -1,8 +1,8 @@
 // Reads the store's log file, and damages or tears it behind the store's back.
-import { diskAt, type TraceEvent } from '#harness';
+import { type Disk, diskAt, type TraceEvent } from '#harness';
 import type { Store } from '../write-ahead-log.ts';
 import { DAMAGE } from './actions.ts';
-import type { LogRun } from './cluster.ts';
+import { effectsIn, type LogRun, planLoss } from './cluster.ts';
 import { LATENCY_MS } from './operations.ts';
 import { visible } from './visible.ts';
 
@@ -44,4 +44,31 @@ export function tearFile(run: LogRun, lost: number, noise: string): void {
   run.call('db', 'the power fails in mid-write', ({ log: { file } }: Store) =>
     file.disk.write('log', file.read().slice(0, -lost) + noise.repeat(lost)),
   );
+}
+
+/**
+ * Plans a crash for the moment when the store has appended `kept` more characters to its file. Each character that's
+ * missing from that append becomes `noise`, which may be empty. The store then stays down.
+ *
+ * Unlike `tearFile`, this also hits a log that appends and flushes in one go.
+ */
+export function planTear(run: LogRun, kept: number, noise: string): void {
+  planLoss(run, 'nothing');
+  run.call('db', 'the power will fail in mid-write', ({ log: { file } }: Store) => {
+    const { disk } = file;
+    let left = kept;
+    const failing: Disk = {
+      read: (key) => disk.read(key),
+      write: (key, value) => disk.write(key, value),
+      flush: () => disk.flush(),
+      append(key, text) {
+        const lost = key === 'log' ? text.length - left : 0;
+        if (key === 'log') left = Math.max(0, -lost);
+        if (lost <= 0) return disk.append(key, text);
+        run.crashAfterEffect('db', effectsIn(run).length + 1);
+        disk.append(key, text.slice(0, -lost) + noise.repeat(lost));
+      },
+    };
+    Object.assign(file, { disk: failing });
+  });
 }

@@ -7,7 +7,7 @@ import { MANY, named } from './visible.ts';
 
 export const LATENCY_MS = 10;
 /** Longer than the store waits before it flushes. */
-const FLUSHED_MS = 70;
+export const FLUSHED_MS = 70;
 
 /** A client's request reaches the store. */
 export function send(run: LogRun, client: ProcessId, request: Message): void {
@@ -43,11 +43,15 @@ export function waitForFlush(run: LogRun): void {
   );
 }
 
-/** Crashes the store, and restarts it. Returns the entries that it recovers, or null if it reports damage and stops. */
+/**
+ * Crashes the store unless it's down already, and restarts it. Returns the entries that it recovers, or null if it
+ * reports damage and stops.
+ */
 export function crashAndRecover(run: LogRun): readonly string[] | null {
   const { trace } = run;
   const { length } = trace;
-  run.crash('db').restart('db').settle();
+  if (run.isUp('db')) run.crash('db');
+  run.restart('db').settle();
   // The store makes one note before its recovery, and one with the result.
   const notes = trace.events.slice(length).filter((event) => event.kind === 'note');
   const recovered = notes.map(recoveredIn).at(-1);

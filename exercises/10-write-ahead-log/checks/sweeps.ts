@@ -10,25 +10,41 @@ import { LINE_BREAKS, long, LONGEST_COPY, ODD_VALUES } from './values.ts';
 const CLUSTER_SIZE = 1;
 /** The length of the very long value in `withJoinedRecords`: a little over 1 KiB. */
 const LONG_VALUE_LENGTH = 1_100;
+/** A log may pad each flush to a whole block. Tearing all of that padding would take long, and show nothing new. */
+const MAX_TEARS = LONGEST_COPY + 100;
 
 function playRows(wal: LogProtocol, ...texts: readonly string[]) {
   const rows = texts.map((text) => row(text));
   return wal.play(rows, CLUSTER_SIZE);
 }
 
+const FIRST_ENTRY = ['alice sets a=blue', 'db flushes'];
 /** Shows whether the log still works after a fault. */
 const ONE_MORE_ENTRY = ['alice sets f=ink', 'db flushes', 'db crashes'];
 
-/** Each odd value survives crashes and rewinds. If a store miscounts its length, the entry after a cut is misplaced. */
+/**
+ * Each odd value survives crashes and rewinds. If a store miscounts its length, a cut lands in the wrong place. The next
+ * append may show that or hide it, so the crash comes once before it, and once after it.
+ */
 export function withEveryValue(wal: LogProtocol): void {
   const copy = ['alice sets a=blue', 'db flushes', 'bob copies a record to b'];
-  const rewind = ['bob sets b=red', 'bob rewinds by 1', 'bob sets c=green', 'db flushes'];
+  const cut = ['bob sets b=red', 'bob rewinds by 1'];
+  const append = ['bob sets c=green', 'db flushes'];
   for (const writes of [...ODD_VALUES.map((value) => [`alice sets a=${value}`]), copy]) {
     playRows(wal, ...writes, 'db flushes', 'db crashes');
     // A rewind needs the last step.
-    isWritten(() =>
-      playRows(wal, ...writes, ...rewind, 'db crashes', 'bob rewinds by 1', ...ONE_MORE_ENTRY),
-    );
+    isWritten(() => {
+      playRows(
+        wal,
+        ...writes,
+        ...cut,
+        ...append,
+        'db crashes',
+        'bob rewinds by 1',
+        ...ONE_MORE_ENTRY,
+      );
+      playRows(wal, ...writes, ...cut, 'db crashes');
+    });
   }
 }
 
@@ -39,12 +55,27 @@ export function withEveryTear(wal: LogProtocol): void {
   // Entries that contain a whole record. Torn just before the `!`, they end like a valid line.
   const lookalikes = record?.includes('=') ? [`b=${record}!`, `${record}!`] : [];
   for (const entry of ['b=red', 'a=blue', ...lookalikes]) {
-    const writes = ['alice sets a=blue', 'db flushes', `bob sets ${entry}`];
-    const length = tearableLength(playRows(wal, ...writes));
-    for (const noise of ['', ' into ▒', ' into \0'])
-      for (let lost = length; lost > 0; lost--)
-        playRows(wal, ...writes, `a crash tears ${lost} characters${noise}`, ...ONE_MORE_ENTRY);
+    for (const noise of ['', '▒', '\0'])
+      for (const tear of tearsOf(wal, entry, noise))
+        playRows(wal, ...FIRST_ENTRY, ...tear, ...ONE_MORE_ENTRY);
   }
+}
+
+/** For each place at which the log's second entry can be torn, the rows that write it and tear it there. */
+function tearsOf(wal: LogProtocol, entry: string, noise: string): readonly (readonly string[])[] {
+  const write = `bob sets ${entry}`;
+  const unflushed = tearableLength(playRows(wal, ...FIRST_ENTRY, write));
+  if (unflushed > 0)
+    return Array.from({ length: unflushed }, (_, kept) => [
+      write,
+      `a crash tears ${unflushed - kept} characters${noise && ` into ${noise}`}`,
+    ]);
+  // A log that appends right before it flushes has nothing to tear in between, so the crash has to interrupt it.
+  const before = fileOf(playRows(wal, ...FIRST_ENTRY));
+  const after = fileOf(playRows(wal, ...FIRST_ENTRY, write, 'db flushes'));
+  return Array.from({ length: Math.min(after.length - before.length, MAX_TEARS) }, (_, kept) => [
+    `a crash tears ${entry} after ${kept} characters${noise && `, and leaves ${noise}`}`,
+  ]);
 }
 
 /**
@@ -52,11 +83,12 @@ export function withEveryTear(wal: LogProtocol): void {
  * that hole. A store that only overwrites the hole then brings back the entries behind it.
  */
 export function withEveryHole(wal: LogProtocol): void {
-  const batch = ['b=red', 'c=tan', 'd=sky', 'e=ash'].map((entry) => `bob sets ${entry}`);
+  // One batch is even and one odd, so that a log with two appends for each entry gets a hole in either of them.
+  const batch = ['b=red', 'c=tan', 'd=sky', 'e=ash', 'g=oak'].map((entry) => `bob sets ${entry}`);
   const small = [...batch.slice(0, 2), 'db crashes'];
   const large = [...batch, 'db crashes', 'db crashes'];
   for (const loss of HOLES) {
-    for (const before of [['alice sets a=blue', 'db flushes'], []]) {
+    for (const before of [FIRST_ENTRY, []]) {
       for (const crashed of [small, large]) {
         const rows = [`each crash loses ${loss}`, ...before, ...crashed];
         const hasStopped = playRows(wal, ...rows).history.state.hasHole;

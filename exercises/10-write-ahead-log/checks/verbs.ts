@@ -2,8 +2,8 @@
 // has what it answers or recovers.
 import { ANY, fails, hangs, impossible, type StubPeer, verbsFor } from '#harness';
 import { HOLES, type LogRun, type Loss, LOSSES, planLoss } from './cluster.ts';
-import { damageCharacter, damageFile, fileOf, tearFile } from './disk-faults.ts';
-import { ask, crashAndRecover, LATENCY_MS, send, waitForFlush } from './operations.ts';
+import { damageCharacter, damageFile, fileOf, planTear, tearFile } from './disk-faults.ts';
+import { ask, crashAndRecover, FLUSHED_MS, LATENCY_MS, send, waitForFlush } from './operations.ts';
 import { LINE_BREAKS, LONGEST_COPY } from './values.ts';
 import { abridged, named } from './visible.ts';
 
@@ -86,6 +86,18 @@ export const verbs = [
     (run, { lost, noise = '' }) => {
       tearFile(run, lost, noise);
       crashAndRecover(run);
+    },
+  ),
+
+  // bob sets this entry, and the power fails while the store appends it, whenever it does that. The store restarts.
+  verb(
+    'a crash tears {key}={value:text} after {kept:number} characters[, and leaves {noise:character}]',
+    { in: { db: ['stops'] } },
+    (run, { key, value, kept, noise = '', answers }) => {
+      planTear(run, kept, noise);
+      send(run, 'bob', { type: 'set', key, value });
+      run.runFor(FLUSHED_MS);
+      expectRecovery(run, crashAndRecover(run), answers.get('db') ?? ANY);
     },
   ),
 

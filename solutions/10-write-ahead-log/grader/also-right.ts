@@ -17,14 +17,6 @@ export default alsoRight(
       ],
     ],
 
-    'writes several entries at once, right before the flush': [
-      ['this.file.append(toRecord(entry));\n', ''],
-      [
-        'this.file.flush();\n    this.entries.push',
-        "this.file.append(this.waiting.map(toRecord).join(''));\n    this.file.flush();\n    this.entries.push",
-      ],
-    ],
-
     'flushes each entry at once': [
       ['this.waiting.push(entry);', 'this.waiting.push(entry);\n    this.flush();'],
     ],
@@ -40,6 +32,15 @@ export default alsoRight(
       if (entry.startsWith('-')) this.entries.splice(Number(entry.slice(1)));
       else this.entries.push(entry);
     }`,
+      ],
+    ],
+  },
+  {
+    'writes several entries at once, right before the flush': [
+      ['this.file.append(toRecord(entry));\n', ''],
+      [
+        'this.file.flush();\n    this.entries.push',
+        "this.file.append(this.waiting.map(toRecord).join(''));\n    this.file.flush();\n    this.entries.push",
       ],
     ],
   },

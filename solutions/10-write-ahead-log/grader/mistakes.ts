@@ -264,6 +264,7 @@ export default mistakes({
     if (countWholeLines(lines, isWhole) > whole.length)`,
     ],
     breaks: 'damage-is-reported',
+    breaksNoOther: true,
     lesson:
       'If the log is damaged, a human needs all that is left of it. So look first, and cut then.',
   },
@@ -290,7 +291,7 @@ export default mistakes({
   'skips a hole': {
     edit: [
       'this.file.lines()',
-      "this.file.read().replaceAll(/^▒{6,}(?=\\w)/gm, '').split('\\n').slice(0, -1)",
+      "this.file.read().replaceAll(/^▒{6,}(?=[^▒\\n])/gm, '').split('\\n').slice(0, -1)",
     ],
     breaks: 'torn-write',
     lesson:
@@ -312,13 +313,13 @@ export default mistakes({
       [
         'this.file.append(toRecord(entry));',
         `const [text, record] = [this.file.read(), toRecord(entry)];
-    const hole = text.search(/^▒{6,}\\w/m);
+    const hole = text.search(/^▒{6,}[^▒\\n]/m);
     if (hole < 0) this.file.append(record);
     else this.file.disk.write('log', text.slice(0, hole) + record + text.slice(hole + record.length));`,
       ],
       [
         'if (countWholeLines(lines, isWhole) > whole.length)',
-        `if (/^▒{6,}\\w/.test(lines[torn] ?? '')) {
+        `if (/^▒{6,}[^▒]/.test(lines[torn] ?? '')) {
       this.entries = whole.map(toEntry);
       return;
     }
