@@ -1,8 +1,8 @@
 // Sweeps: each plays a short schedule once for every odd value, every tear or every damaged character. The rows have
 // no cells, so the invariants judge them. A first run often finds out what the attempt's file looks like.
 // An entry is `a=blue`, and its record is what the attempt writes to the file for it. ▒ and \0 are a crash's noise.
-import { isWritten, row } from '#harness';
-import { HOLES, type LogProtocol } from './cluster.ts';
+import { crashesInRareSteps, crashRow, isWritten, LARGE, row } from '#harness';
+import { cluster, HOLES, type LogProtocol } from './cluster.ts';
 import { fileOf, tearableLength } from './disk-faults.ts';
 import { LINE_BREAKS, long, LONGEST_COPY, ODD_VALUES } from './values.ts';
 
@@ -133,5 +133,33 @@ export function withJoinedRecords(wal: LogProtocol): void {
       const damage = `its disk turns character ${fileOf(playRows(wal, ...writes)).length - 1} into x`;
       playRows(wal, ...writes, last, 'db flushes', damage, 'db crashes');
     }
+  }
+}
+
+/**
+ * A log may tidy up its file once in many writes or cuts, and no random crash hits that moment. So this plays a long
+ * run, and then again with a crash inside each step in which the log has used its file in a new way.
+ */
+export function withRareSteps(wal: LogProtocol): void {
+  const round = (n: number) => [
+    `alice sets a=${n}`,
+    'bob sets b=red',
+    'db flushes',
+    'bob rewinds by 1',
+  ];
+  const rows = Array.from({ length: LARGE.setbacks }, (_, i) => round(i + 1))
+    .flat()
+    .map((text) => row(text));
+  const run = wal.start(cluster());
+  const begun = rows.map((each) => {
+    const { length } = run.trace;
+    wal.playRow(run, each);
+    return length;
+  });
+  for (const { nth, crash } of crashesInRareSteps(run.trace, 'db', begun)) {
+    // The steps of the first round aren't rare, and the model checker crashes in those.
+    if (crash === undefined || nth < round(1).length) continue;
+    const interrupted = rows.slice(0, nth + 1).toSpliced(nth, 0, crashRow('db', crash));
+    wal.play([...interrupted, row('db flushes'), row('db crashes')], CLUSTER_SIZE);
   }
 }

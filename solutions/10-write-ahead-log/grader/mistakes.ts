@@ -514,4 +514,21 @@ export default mistakes({
     lesson:
       'What looks like the checksum may be the middle of an entry. Without its line break, a line is torn.',
   },
+  'writes the file anew after every tenth cut': {
+    needs: 'ten cuts, and a crash between two lines of code',
+    edit: [
+      ['  waiting: string[] = [];', '  waiting: string[] = [];\n  cuts = 0;'],
+      [
+        'this.entries.splice(index);',
+        `this.entries.splice(index);
+    if (++this.cuts % 10 === 0) {
+      this.file.cut(0);
+      this.file.append(this.entries.map(toRecord).join(''));
+    }`,
+      ],
+    ],
+    breaks: 'survives-crashes',
+    lesson:
+      'A crash can also hit the rare step that tidies up the file, and then everything is gone. Only cut off what has to go.',
+  },
 });
