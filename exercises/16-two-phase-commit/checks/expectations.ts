@@ -77,6 +77,12 @@ export function expectDecision(run: CommitRun, cell: string, after: string): voi
     const inquiries = run.history.all('inquiry', { tx });
     if (decisions.length === 0 && inquiries[0])
       return `never answered ${inquiries[0].by}'s inquiry about ${tx}`;
+    if (
+      decisions.length === 0 &&
+      outcome === 'abort' &&
+      !run.history.last('vote', { tx, vote: 'no' })
+    )
+      return `was still waiting for votes on ${tx}, more than a second after it had begun`;
     if (decisions.length === 0) return `hadn't decided to ${outcome} ${tx} ${after}`;
     if (decisions.some((each) => each.outcome !== outcome))
       return `didn't decide to ${outcome} ${tx} ${after}`;

@@ -1,5 +1,5 @@
 // Model checking: every order of events, in a cluster that's small enough for that.
-import { covered, type Exploration } from '#harness';
+import { covered, type Exploration, GRACE_MS } from '#harness';
 import { cluster, participants, type Server } from './cluster.ts';
 import { type CommitProtocol, initial, type State } from './state.ts';
 
@@ -19,6 +19,7 @@ export function small(
     // The search stops after `firstStates` states, but not before it has tried all runs of `deepEnough` steps.
     firstStates: 30_000,
     deepEnough: 8,
+    deferredWork: { isDeferred: (_timer, ms) => ms <= GRACE_MS },
     ...budgets,
     watch: {
       kinds: ['send', 'note'],

@@ -8,6 +8,20 @@ const BEGINS = "this.broadcast({ type: 'prepare', tx });\n    this.setTimer(tx, 
 const PRESUMES = "if (outcome === undefined) this.decide(tx, 'abort');";
 const GIVES_UP = "this.decide(timer, 'abort');";
 
+/** For either server: a message waits for the next flush, which comes at most 5 ms later. */
+const GROUP_COMMIT = `outbox: [ProcessId, Message][] = [];
+
+  sendAfterFlush(to: ProcessId, message: Message): void {
+    if (this.outbox.push([to, message]) === 1) this.setTimer('flush', 5);
+  }
+
+  flushAndSend(): void {
+    this.disk.flush();
+    for (const [to, message] of this.outbox.splice(0)) this.send(to, message);
+  }
+`;
+const FLUSHES = "if (timer === 'flush') return this.flushAndSend();";
+
 export default alsoRight(
   {
     'saves the outcome first, and finishes everything again after a restart': [
@@ -100,7 +114,10 @@ export default alsoRight(
         ['outcome });\n    this.cancelTimer(tx);', 'outcome });\n    this.setTimer(tx, askMs);'],
         [
           GIVES_UP,
-          `if (this.outcomes[timer] === undefined) return ${GIVES_UP}
+          `if (this.outcomes[timer] === undefined) {
+      ${GIVES_UP}
+      return;
+    }
     const waiting = this.everyone.filter((id) => !this.done.has(timer + id));
     for (const id of waiting) this.onInquiry(timer, id);
     if (waiting.length > 0) this.setTimer(timer, askMs);`,
@@ -109,5 +126,20 @@ export default alsoRight(
   },
   {
     'saves no outcome, and asks again after a restart': [FINISHES, 'this.finish(tx, outcome);'],
+  },
+  {
+    'lets votes and decisions wait for a shared flush': [
+      ['  /** TODO 1', `  ${GROUP_COMMIT}\n  /** TODO 1`],
+      ["this.send(coordinator, { type: 'vote'", "this.sendAfterFlush(coordinator, { type: 'vote'"],
+      ['this.states);\n    this.disk.flush();', 'this.states);'],
+      [ASKS, `${FLUSHES}\n    ${ASKS}`],
+      ['  /** TODO 4', `  ${GROUP_COMMIT}\n  /** TODO 4`],
+      [
+        "this.disk.flush();\n    this.broadcast({ type: 'decision', tx, outcome });",
+        "for (const id of this.everyone) this.sendAfterFlush(id, { type: 'decision', tx, outcome });",
+      ],
+      ['else this.send(from,', 'else this.sendAfterFlush(from,'],
+      [GIVES_UP, `${FLUSHES}\n    ${GIVES_UP}`],
+    ],
   },
 );

@@ -151,6 +151,7 @@ export default mistakes({
   'goes on asking after the decision': {
     edit: [`${FINISHES}\n    this.cancelTimer(tx);`, FINISHES],
     breaks: 'all-finish',
+    breaksNoOther: true,
     lesson:
       'Each finished transaction leaves a timer running, so the load on the coordinator grows with every trip.',
   },
@@ -202,6 +203,7 @@ export default mistakes({
   'waits for votes forever': {
     edit: ['this.setTimer(tx, voteMs);', ''],
     breaks: 'decide',
+    breaksNoOther: true,
     lesson:
       'While one participant is down, the others hold their locks. The coordinator may give up, because it has promised nothing yet.',
   },
@@ -309,5 +311,68 @@ export default mistakes({
     ],
     breaks: 'expected-stall',
     lesson: 'A repair can take a weekend. Ask less often if you like, but never stop.',
+  },
+  'flushes later, but answers a repeated prepare at once': {
+    edit: [
+      ['hasRoom = true;', 'hasRoom = true;\n  unsent: Tx[] = [];'],
+      [
+        PREPARES,
+        `if (this.states[tx] === undefined) {
+      this.states[tx] = this.hasRoom ? 'prepared' : 'abort';
+      this.disk.write('states', this.states);
+      if (this.unsent.push(tx) === 1) this.setTimer('batch', 5);
+      return;
+    }`,
+      ],
+      [
+        ASKS,
+        `if (timer === 'batch') {
+      this.disk.flush();
+      return this.unsent.splice(0).forEach((tx) => this.onPrepare(tx));
+    }
+    ${ASKS}`,
+      ],
+    ],
+    breaks: 'crash-anywhere',
+    lesson:
+      "The copy finds a vote that isn't flushed yet. Its answer has to wait for that flush, too.",
+  },
+  'flushes later, but answers an inquiry at once': {
+    edit: [
+      ['  /** TODO 4', '  untold: Message[] = [];\n\n  /** TODO 4'],
+      [
+        `this.disk.flush();\n    ${TELLS}`,
+        "if (this.untold.push({ type: 'decision', tx, outcome }) === 1) this.setTimer('batch', 5);",
+      ],
+      [
+        "this.decide(timer, 'abort');",
+        `if (timer !== 'batch') return this.decide(timer, 'abort');
+    this.disk.flush();
+    for (const decision of this.untold.splice(0)) this.broadcast(decision);`,
+      ],
+    ],
+    breaks: 'crash-anywhere',
+    lesson:
+      'Until the flush, a crash can still turn the commit into an abort. So an answer has to wait for it like any other message.',
+  },
+  'has one timer for all votes, and restarts it for each trip': {
+    edit: [
+      ['  /** TODO 4', '  begun: Tx[] = [];\n\n  /** TODO 4'],
+      ['this.setTimer(tx, voteMs);', "this.begun.push(tx);\n    this.setTimer('votes', voteMs);"],
+      [
+        "this.decide(timer, 'abort');",
+        "for (const tx of this.begun.splice(0)) this.decide(tx, 'abort');",
+      ],
+    ],
+    breaks: 'decide',
+    lesson:
+      'While new trips keep coming, that timer never runs out. Each transaction needs a deadline of its own.',
+  },
+  'waits for its timer after a no': {
+    edit: ["if (vote === 'no') return this.decide(tx, 'abort');", "if (vote === 'no') return;"],
+    breaks: 'decide',
+    breaksNoOther: true,
+    isUnsafe: false,
+    lesson: 'One no settles the outcome, and the others hold their locks until they hear of it.',
   },
 });
