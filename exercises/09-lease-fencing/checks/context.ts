@@ -1,9 +1,11 @@
 // What a table about workers keeps from row to row: who has work, and which faults are in effect.
 import { isRunning, type ProcessId, type Run } from '#harness';
 import type { Message } from '../lease-fencing.ts';
+import { Limits } from './limits.ts';
 import { type Past, tokenIn } from './state.ts';
 
 export class Context {
+  readonly limits: Limits = new Limits();
   /** Workers with a task that isn't finished. */
   readonly wanting = new Set<ProcessId>();
   readonly paused = new Set<ProcessId>();

@@ -38,7 +38,7 @@ export function expectHolder(
     ? beganMs + (isFaultPlanned ? leaseMs : leaseMs / 2)
     : Math.max(sinceMs, context.lastFaultMs) + (isFaultPlanned ? 4 : 3) * leaseMs;
   while (contenders.length > 0 && !contenders.includes(holder() ?? '')) {
-    if (run.nowMs > dueMs) {
+    if (context.limits.isMissed(isFree ? 'takesFreeLease' : 'takesOver', run.nowMs - dueMs)) {
       const late = contenders.find((id) => id === lock()?.worker) ?? contenders[0];
       failMissingLease(run, late as ProcessId, run.history.state);
     }

@@ -35,7 +35,7 @@ export function loneLedger(protocol: LeaseProtocol, count: number, faults?: 'cra
       count,
       (draw, nth) => {
         const offset = TOKEN_OFFSETS[Math.floor((nth / count) * TOKEN_OFFSETS.length)];
-        return movesOf(draw, faults === 'crashes').map((move) => rowOf(move, offset));
+        return movesOf(draw, faults === 'crashes').flatMap((move) => rowsOf(move, offset));
       },
       (rows) => protocol.play(rows, CLUSTER_SIZE),
     );
@@ -69,7 +69,7 @@ export function manyLeases(protocol: LeaseProtocol): void {
       ];
     });
     protocol.play(
-      moves.flat().map((move) => rowOf(move)),
+      moves.flat().flatMap((move) => rowsOf(move)),
       CLUSTER_SIZE,
     );
   });
@@ -109,10 +109,10 @@ function movesOf(draw: Draw, hasCrashes: boolean): readonly Move[] {
   return Array.from({ length }, anyMove).flat();
 }
 
-/** The row that plays a move. Its token is higher by `tokenOffset`. */
-function rowOf(move: Move, tokenOffset = 0): AnyRow {
-  if (move.does === 'crashes') return crashRow('ledger', move);
+/** The rows that play a move. Its token is higher by `tokenOffset`. */
+function rowsOf(move: Move, tokenOffset = 0): readonly AnyRow[] {
+  if (move.does === 'crashes') return [crashRow('ledger', move)];
   // A lease expires, but what the ledger knows doesn't.
-  if (move.does === 'waits') return row(`ledger waits ${LARGE.quietMs} ms`);
-  return row(`${move.who} ${move.does}s with ${tokenOffset + move.token}`);
+  if (move.does === 'waits') return [row(`ledger waits ${LARGE.quietMs} ms`), row('1 year later')];
+  return [row(`${move.who} ${move.does}s with ${tokenOffset + move.token}`)];
 }

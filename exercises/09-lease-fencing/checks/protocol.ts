@@ -5,6 +5,7 @@ import { cluster, ledgerAlone, messages } from './cluster.ts';
 import { Context } from './context.ts';
 import { supporting, tokensOnlyGrow } from './invariants.ts';
 import { type LedgerRun, ledgerVerbs, newLedgerContext } from './ledger-verbs.ts';
+import { LIMITS, Limits } from './limits.ts';
 import { initial, type LeaseRule, next, type Past } from './state.ts';
 import { FAST_NETWORK, ledgerVariants, workerVariants } from './variants.ts';
 import { verbs } from './verbs.ts';
@@ -50,6 +51,7 @@ export function protocolsWith(tokensOnlyGrow: LeaseRule) {
   // The tokens that players make up go to a spare ledger, because they would lock the real workers out.
   class GameContext extends Context {
     readonly spare = ledger.start(ledgerAlone());
+    override readonly limits = new Limits(LIMITS);
   }
   const game = new Protocol<Message, string, Past, GameContext>({
     ...common,

@@ -144,7 +144,12 @@ function finishTask(run: LeaseRun, row: PlayedRow): void {
   }
   context.believing.delete(who);
   if (said === 'agrees') endTask(run, who);
-  if (said === 'agrees' && isCalm && past['lock']?.worker === who)
+  if (
+    said === 'agrees' &&
+    isCalm &&
+    past['lock']?.worker === who &&
+    context.limits.counts('givesUp')
+  )
     failMissingLease(run, 'the next worker', past);
   if (wasPaused) endHoldUp(run, row);
   else expectHolder(run, row, 0);

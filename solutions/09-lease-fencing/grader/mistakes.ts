@@ -161,12 +161,14 @@ export default mistakes({
   },
   'waits before it takes a free lease': {
     edit: [["lock.holder === '' || lock.holder === this.id", 'lock.holder === this.id']],
-    breaks: 'next-token',
+    breaks: 'only-one',
+    breaksNoOther: true,
     lesson: "If `holder` is '', nobody has the lease, so there's nothing to wait for.",
   },
   'never gives up the lease': {
     edit: ["this.put({ holder: '', token: this.token, until: 0 }, { ifMatch: this.etag });", ''],
     breaks: 'next-token',
+    breaksNoOther: true,
     lesson: 'The next one has to wait until the lease runs out.',
   },
   "judges by the holder's clock": {
@@ -231,6 +233,7 @@ export default mistakes({
     needs: 'a last renewal just a few ms after the other worker has looked',
     edit: ['this.wait(leaseMs);', 'this.wait(1.5 * leaseMs);'],
     breaks: 'taken-over',
+    breaksNoOther: true,
     lesson:
       'If the holder renews just after you looked, you need two more looks. So you wait twice as long as you think, and the requests take time, too.',
   },
@@ -561,5 +564,34 @@ export default mistakes({
     breaks: 'survives-a-crash',
     lesson:
       'A crash between the two leaves the old token with a new owner. Save both in one write.',
+  },
+  'forgets a token that nobody has shown for an hour': {
+    needs: 'an hour without a request',
+    edit: [
+      ['  /** TODO 1', '  usedMs = this.now();\n\n  /** TODO 1'],
+      [
+        '    const { newest } = this;',
+        `    if (this.now() - this.usedMs > 3_600_000) this.newest = { token: 0, by: '' };
+    this.usedMs = this.now();
+    const { newest } = this;`,
+      ],
+    ],
+    breaks: 'newest-token',
+    lesson: 'A lease expires, but its token must not. No pause of a worker is too long to happen.',
+  },
+  'stops trying after fifty timeouts in a row': {
+    needs: 'fifty lost requests in a row',
+    edit: [
+      ["  etag = '';", "  etag = '';\n  timeouts = 0;"],
+      [
+        '    if (answer.status === 200) {',
+        `    this.timeouts = answer.status === 'timeout' ? this.timeouts + 1 : 0;
+    if (this.timeouts >= 50) return;
+    if (answer.status === 200) {`,
+      ],
+    ],
+    breaks: 'no-answer',
+    lesson:
+      'An outage can outlast any number of retries. If you stop repeating a PUT, call `lose()`, which begins again.',
   },
 });

@@ -2,6 +2,7 @@
 import type { TraceEvent } from '#harness';
 import type { Message } from '../../lease-fencing.ts';
 import type { World } from '../cluster.ts';
+import { Limits } from '../limits.ts';
 import type { LeaseProtocol, Past } from '../state.ts';
 import { checkProgress, type Observed, rules } from './obligations.ts';
 import { initial, next } from './state.ts';
@@ -11,6 +12,7 @@ import { FaultLog } from './fault-log.ts';
 export class Monitor implements Observed {
   readonly world: World;
   readonly faults = new FaultLog();
+  readonly limits: Limits;
   /** The latest writes to the lock. */
   past: Past = {};
   anna = initial;
@@ -19,7 +21,8 @@ export class Monitor implements Observed {
   readonly #checkInvariants: () => { readonly state: Past };
   #seen = 0;
 
-  constructor(protocol: LeaseProtocol, world: World) {
+  constructor(protocol: LeaseProtocol, world: World, limits = new Limits()) {
+    this.limits = limits;
     this.world = world;
     this.#checkInvariants = protocol.following(world.trace, world.ids);
   }

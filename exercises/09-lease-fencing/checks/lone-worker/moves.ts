@@ -4,6 +4,7 @@ import { isRunning, LARGE, type Process, restarts, simulate, type TraceEvent } f
 import { answerMs, leaseMs, Ledger, type Lock, type Message, Worker } from '../../lease-fencing.ts';
 import { FOREVER_MS, HOUR_MS, messages, works, type World } from '../cluster.ts';
 import { type Change, conflicts, etagOf, Store } from '../store.ts';
+import type { Limits } from '../limits.ts';
 import type { LeaseProtocol } from '../state.ts';
 import { Monitor } from './monitor.ts';
 
@@ -46,7 +47,7 @@ export class Walk {
   /** The last `until` that a rival wrote. */
   #until = 0;
 
-  constructor(protocol: LeaseProtocol, latencyMs: number, clockMs: number) {
+  constructor(protocol: LeaseProtocol, latencyMs: number, clockMs: number, limits?: Limits) {
     this.#latencyMs = latencyMs;
     this.#world = simulate<Process<never>>({
       latencyMs,
@@ -55,7 +56,7 @@ export class Walk {
       messages,
     }).boot();
     if (clockMs > 0) this.#world.stepClock('anna', clockMs);
-    this.#monitor = new Monitor(protocol, this.#world);
+    this.#monitor = new Monitor(protocol, this.#world, limits);
   }
 
   /** Plays moves with their time in between, and then waits until her last deadline has passed. */
@@ -199,6 +200,11 @@ export class Walk {
     // Loses as many requests as can time out within two leases.
     outage: ({ ms }: Details) =>
       this.#loseMessages('anna', 'store', { n: (2 * leaseMs) / answerMs, ms }),
+    // Outlasts a limit on her retries. The time passes in this move.
+    'long outage': () => {
+      this.#loseMessages('anna', 'store', { n: LONG_OUTAGE_REQUESTS, ms: COIN_FLIP_MS });
+      this.#passTime(LONG_OUTAGE_REQUESTS * answerMs);
+    },
     'slow requests': (move: Details) => this.#slowLink('anna', 'store', move),
     'slow answers': (move: Details) => this.#slowLink('store', 'anna', move),
   };
@@ -280,6 +286,8 @@ export class Walk {
 
 /** Failures in a row. Only after a single one does the lesson demand the lease within its length. */
 const FAILURES_IN_BURST = 6;
+/** More than the 100 retries that code may allow itself. The lesson states this bound. */
+const LONG_OUTAGE_REQUESTS = 120;
 /** A life ends sooner for a worker that looks very often, whose run would take too long. */
 const MAX_EVENTS = 30_000;
 /** How often the limits are checked. */

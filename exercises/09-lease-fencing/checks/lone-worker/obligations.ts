@@ -4,6 +4,7 @@ import { hangs, type TraceEvent, unexpected, when } from '#harness';
 import { answerMs, leaseMs, type Message, renewMs } from '../../lease-fencing.ts';
 import type { World } from '../cluster.ts';
 import { failReusedToken } from '../invariants.ts';
+import type { Limit, Limits } from '../limits.ts';
 import type { Past } from '../state.ts';
 import { type Done, notedIn, type State, type Working } from './state.ts';
 import type { FaultLog } from './fault-log.ts';
@@ -18,6 +19,7 @@ export interface Observed {
   readonly past: Past;
   readonly anna: State;
   readonly faults: FaultLog;
+  readonly limits: Limits;
   /** What she has been through in a long run, as a sentence. The diagram doesn't go back that far. */
   readonly earlier: string;
 }
@@ -67,19 +69,20 @@ function retriesAfterConflict({ world, anna, faults }: Observed, event: TraceEve
 }
 
 function takesInTime(run: Observed, task: Working): void {
-  if (run.world.nowMs > deadlineToTake(run, task))
+  const [limit, dueMs] = deadlineToTake(run, task);
+  if (run.limits.isMissed(limit, run.world.nowMs - dueMs))
     failMissingLease(run.world, 'anna', run.past, run.earlier);
 }
 
 /** The lesson's two limits: one for a free lease, and one for a takeover, which restarts with each write or fault. */
-function deadlineToTake({ past, anna, faults }: Observed, task: Working): number {
+function deadlineToTake({ past, anna, faults }: Observed, task: Working): readonly [Limit, number] {
   const { beganMs, isContended } = task;
   // The short limit is for a task's first lease, if no rival has had the lock, and at most one request has failed.
   const isFirstLease = anna.lease.lastToken === anna.lease.spentToken;
   if (!isContended && isFirstLease && faults.areMildSince(beganMs))
-    return beganMs + (faults.anySince(beganMs) ? leaseMs : leaseMs / 2);
+    return ['takesFreeLease', beganMs + (faults.anySince(beganMs) ? leaseMs : leaseMs / 2)];
   const noticedMs = faults.anySince(beganMs) ? faults.latestMs + answerMs : 0;
-  return Math.max(beganMs, past['lock']?.at ?? 0, noticedMs) + 3 * leaseMs;
+  return ['takesOver', Math.max(beganMs, past['lock']?.at ?? 0, noticedMs) + 3 * leaseMs];
 }
 
 /** She renews before the lease runs out. After worse than one failed request, she has three leases to recover. */
@@ -120,7 +123,7 @@ function givesUp(run: Observed, { note: done, underWay }: Done): void {
   const neverTried =
     request?.isConfirmed && done.at - request.sent.at < FRESH_MS && request.sent.index < done.index;
   if (!neverTried && run.faults.anySince(done.at - leaseMs)) return;
-  failMissingLease(run.world, 'the next worker', run.past);
+  if (run.limits.counts('givesUp')) failMissingLease(run.world, 'the next worker', run.past);
 }
 
 /** A request under way is no excuse if it changed nothing: the ETag that she knew would have freed the lock. */
@@ -128,7 +131,7 @@ function givesUpDuring(run: Observed, underWay: TraceEvent, done: TraceEvent): v
   const { knownPut, request } = run.anna;
   if (!knownPut || done.at - knownPut.at >= FRESH_MS) return;
   const hasTried = request?.sent !== underWay;
-  if (hasTried && run.faults.anySince(done.at)) return;
+  if ((hasTried && run.faults.anySince(done.at)) || !run.limits.counts('givesUp')) return;
   const did = hasTried
     ? "didn't give up the lease with the ETag of its last write"
     : 'never tried to give up the lease';

@@ -4,6 +4,7 @@
 // when she has written her lease. With 'conflicts', the store answers 409.
 import { type Draw, LARGE, walks } from '#harness';
 import { HOUR_MS } from '../cluster.ts';
+import { type Limit, Limits } from '../limits.ts';
 import type { LeaseProtocol } from '../state.ts';
 import { type Life, type Move, type Scene, Walk } from './moves.ts';
 
@@ -103,6 +104,8 @@ const OVERLAPS: readonly Scene[] = [
   [...AT_WORK, 'request is held', 'rival takes over', 'they arrive'],
   [...AT_WORK, 'request is held', 'waits', 'finishes', 'they arrive'],
   [...AT_WORK, 'conflicts for a lease'],
+  [...AT_WORK, 'long outage'],
+  [...WAITING, 'long outage'],
   [...WAITING, 'request is held', 'waits', 'rival renews', 'they arrive'],
   [...WAITING, 'puts', 'rival renews'],
   [...WAITING, 'puts', 'rival gives up'],
@@ -121,6 +124,25 @@ export function duringRequests(protocol: LeaseProtocol): () => void {
 const LONGEST_WAIT: Scene = ['looks', 'rival renews', 'gets it'];
 /** Tests the lesson's two deadlines: for a takeover, and for a free lease. */
 const BOTH_LIMITS: Scene = ['finishes', ...WAITING, ...LONGEST_WAIT, 'finishes', ...AT_WORK];
+
+/** For each of the lesson's limits, the simplest run that tests it. Nothing goes wrong in these. */
+const CALM_RUNS: Readonly<Record<Limit, Scene>> = {
+  takesFreeLease: ['rival takes', 'rival gives up', 'works', 'gets through'],
+  takesOver: [...WAITING, ...LONGEST_WAIT],
+  givesUp: [...AT_WORK, 'finishes', 'waits a bit'],
+};
+
+/** For an `example`: anna keeps this limit when nothing goes wrong. */
+export function inTime(protocol: LeaseProtocol, limit: Limit): () => void {
+  return () => new Walk(protocol, LATENCY_MS, 0, new Limits([limit])).playScene(CALM_RUNS[limit]);
+}
+
+/** Whether the attempt passes `inTime`. */
+export function isInTime(protocol: LeaseProtocol, limit: Limit): boolean {
+  const limits = new Limits([]);
+  new Walk(protocol, LATENCY_MS, 0, limits).playScene(CALM_RUNS[limit]);
+  return !limits.wasBroken(limit);
+}
 
 /** A request fails when she takes the lease, and another one when she renews it. */
 const CONFLICTS: Scene = ['finishes', 'conflicts', ...AT_WORK, 'conflicts', 'gets it'];

@@ -63,7 +63,8 @@ export class Worker extends Process<Message> {
     const { etag, lock } = answer;
     const unchangedMs = observed?.etag === etag ? observed.ms : 0;
     if (lock.holder === '' || lock.holder === this.id || unchangedMs >= leaseMs) {
-      return this.claim(lock.token + 1, { ifMatch: etag });
+      this.claim(lock.token + 1, { ifMatch: etag });
+      return;
     }
     const pause = Math.round(retryPeriodMs * (1 + jitterFactor * this.random()));
     this.observed = { etag, ms: unchangedMs + pause };
