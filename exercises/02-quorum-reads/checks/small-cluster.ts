@@ -4,6 +4,7 @@ import {
   covered,
   endingIn,
   type Exploration,
+  GRACE_MS,
   type Happened,
   type Trace,
 } from '#harness';
@@ -36,6 +37,7 @@ export function smallCluster(
     // that keeps or sends more than our solution has more states.
     deepEnough: 8,
     firstStates: 100_000,
+    deferredWork: { isDeferred: (_timer, ms) => ms <= GRACE_MS },
     ...limits,
     watch: {
       kinds: ['note', 'send', 'crash'],

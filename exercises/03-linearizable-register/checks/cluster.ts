@@ -5,6 +5,7 @@ import { Author } from '../../shared/register/author.ts';
 import {
   AbdRegister,
   type Message,
+  operationTimeoutMs,
   neverWritten,
   Replica,
   type Value,
@@ -43,3 +44,6 @@ export function beginRequest(op: 'read' | 'write', value: Value) {
 
 /** Reads and writes wait for a majority of `n` replicas. */
 export const quorumOf = (n: number): Quorum => majorityOf(REPLICAS.slice(0, n));
+
+/** Only `ends-in-time` holds a client to its timeout. Other guarantees let it take as long again, such as for a second phase. */
+export const OVERTIME_MS = operationTimeoutMs;

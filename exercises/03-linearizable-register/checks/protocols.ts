@@ -8,7 +8,7 @@ import {
   registerExamples,
 } from '../../shared/register/protocols.ts';
 import { type Message, operationTimeoutMs, type Value } from '../linearizable-register.ts';
-import { beginRequest, cluster, messages } from './cluster.ts';
+import { beginRequest, cluster, messages, OVERTIME_MS } from './cluster.ts';
 import { monitorClients } from './monitor.ts';
 import { VARIANTS } from './variants.ts';
 
@@ -22,6 +22,7 @@ export const unjudged: Omit<RegisterDefinition<Message>, 'monitor'> = {
   observes: [],
   invariants: {},
   patienceMs: operationTimeoutMs,
+  overtimeMs: OVERTIME_MS,
   writesBack: true,
   begin: (client, { op, value = null }) => beginRequest(op, value as Value)(client),
 };

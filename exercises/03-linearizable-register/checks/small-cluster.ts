@@ -5,6 +5,7 @@ import {
   covered,
   endingIn,
   type Exploration,
+  GRACE_MS,
   type ProcessId,
 } from '#harness';
 import { historyAfter, type HistoryInvariant } from '../../shared/linearizable-history.ts';
@@ -37,6 +38,7 @@ export function smallCluster(
     calls: { alice: calls },
     // However many states an attempt has, the search has to try all runs of this many steps.
     deepEnough: 20,
+    deferredWork: { isDeferred: (_timer, ms) => ms <= GRACE_MS },
     watch: {
       kinds: ['note'],
       start: [{ kind: 'invoked', client: 'carol', op: 'write', argument: 'new' }],

@@ -6,7 +6,7 @@ import { QUORUM_WALK_INVARIANTS } from '../../shared/quorum-walk/monitor.ts';
 import type { Network, Task } from '../../shared/quorum-walk/moves.ts';
 import { walkLong, walkQuorums } from '../../shared/quorum-walk/walker.ts';
 import { AbdRegister, operationTimeoutMs, Replica, type Value } from '../linearizable-register.ts';
-import { beginRequest, messages } from './cluster.ts';
+import { beginRequest, messages, OVERTIME_MS } from './cluster.ts';
 
 declareRules({ invariants: QUORUM_WALK_INVARIANTS });
 
@@ -40,6 +40,7 @@ function walkOptions(size: number, network: Network, nextKind: () => Kind) {
     messages,
     demands: [],
     patienceMs: operationTimeoutMs,
+    overtimeMs: OVERTIME_MS,
     task: (): Task => {
       const kind = nextKind();
       return { op: kind === 'write' ? 'write' : 'read', quorum, isAtomic: kind === 'atomic read' };

@@ -2,6 +2,7 @@
 import type { Draw } from '../../../harness/engine/faults/lists.ts';
 import type { ProcessId } from '../../../harness/engine/simulator/process.ts';
 import type { Quorum } from '../quorum-invariants.ts';
+import { LEAP_MS } from '../../../harness/teaching/scripted/leap.ts';
 import { DISHES } from '../../../harness/teaching/scripted/values.ts';
 import { LARGE } from '../../../harness/teaching/scripted/variants.ts';
 import { shuffled } from '../../../harness/teaching/scripted/walks/walks.ts';
@@ -47,7 +48,8 @@ export type Move<T extends Task> =
       readonly first: readonly ProcessId[];
       readonly second: readonly ProcessId[];
     }
-  | { readonly does: 'wait'; readonly ms: number }
+  /** Time passes. After that, all clocks may leap ahead, so `ms` has to outlast an operation. */
+  | { readonly does: 'wait'; readonly ms: number; readonly leapMs?: number }
   | { readonly does: 'settle' | 'restart' };
 
 /**
@@ -114,8 +116,8 @@ const PLAIN_KEYS = ['x', 'y', 'z'];
 const LEAPS = [1, 2, 8, 9, 98, 999, LARGE.clockMs];
 /** Enough for both halves of an operation in a walk. */
 const LAST_MS = 10;
-/** Longer than the time that people give the entries of a cache. */
-const LONG_SILENCE_MS = 70_000;
+/** Longer than the time that people give the entries of a cache: a minute of timers, and then a leap of a year. */
+const LONG_SILENCE = { does: 'wait', ms: 70_000, leapMs: 365 * LEAP_MS.days } as const;
 
 /** The moves of so many operations. Plain values make a story that's easier to read. */
 export function movesOf<T extends Task>(
@@ -177,7 +179,7 @@ export function movesOf<T extends Task>(
       if (draw.chance(4)) for (const at of some) moves.push({ does: 'reply again', at, back: 1 });
     };
 
-    if (nth === silentAt) moves.push({ does: 'wait', ms: LONG_SILENCE_MS });
+    if (nth === silentAt) moves.push(LONG_SILENCE);
     if (nth === 0 || draw.chance(quiet)) gives();
     moves.push({ does: 'begin', task, value: draw.pick(values) });
     if (isLate) moves.push({ does: 'wait', ms: patienceMs - LAST_MS });

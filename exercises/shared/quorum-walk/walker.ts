@@ -11,6 +11,7 @@ import type { TraceEvent } from '../../../harness/engine/simulator/trace.ts';
 import { fails, hangs, neverReplied } from '../../../harness/teaching/scripted/blame.ts';
 import { restarts } from '../../../harness/teaching/scripted/crashes.ts';
 import { endingIn } from '../../../harness/teaching/scripted/client-notes.ts';
+import { leap } from '../../../harness/teaching/scripted/leap.ts';
 import { named, overdue } from '../client-operations.ts';
 import { StubPeer, says } from '../../../harness/teaching/scripted/stub-peer.ts';
 import {
@@ -204,7 +205,9 @@ export class Walker<P extends Process<never>, T extends Task> {
       case 'finish':
         return this.#finish(move.first, move.second);
       case 'wait':
-        return this.#wait(move.ms);
+        this.#wait(move.ms);
+        if (move.leapMs) leap(this.#world, move.leapMs);
+        return this.#wait(0);
       case 'settle':
         return this.#settle();
       case 'restart':

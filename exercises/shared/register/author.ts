@@ -1,4 +1,5 @@
 // The row `at first`. A scripted client, dora, writes the first values, so the checks needn't know how a replica keeps them.
+import { neverReplied } from '../../../harness/teaching/scripted/blame.ts';
 import { StubPeer } from '../../../harness/teaching/scripted/stub-peer.ts';
 import type { ProcessId } from '../../../harness/engine/simulator/process.ts';
 import { show } from '../../../harness/engine/simulator/show.ts';
@@ -37,10 +38,21 @@ export function writeFirstValues(
     run.call('dora', `writes ${show(value)}`, (dora) =>
       (dora as Author).gives(value, fields, replicas),
     );
+    const since = run.trace.length;
     for (const id of replicas) deliverTo(id);
-    run.runFor(DISK_MS);
+    expectAcknowledgements(run.runFor(DISK_MS), since);
     // A call with the same words as its note gets no row of its own in a story.
     if (replicas.length >= run.context.quorum.W)
       run.call('dora', 'done', (dora) => (dora as Author).isDone());
   }
+}
+
+/** A replica that hasn't replied to dora has promised nothing. It's stuck, and a read that misses her value isn't unsafe. */
+function expectAcknowledgements(run: RegisterRun, since: number): void {
+  const replies = run.trace.all('send').filter(({ index, to }) => index >= since && to === 'dora');
+  const unanswered = run.trace
+    .all('deliver')
+    .filter(({ index, from }) => index >= since && from === 'dora')
+    .find(({ to }) => !replies.some(({ from }) => from === to));
+  if (unanswered !== undefined) neverReplied(run, unanswered);
 }

@@ -22,6 +22,7 @@ import { isAbove, versionOf } from '../versions.ts';
 import { writeFirstValues } from './author.ts';
 import {
   beginOperation,
+  DISK_MS,
   isStore,
   type RegisterRequest,
   SILENCE_MS,
@@ -166,6 +167,10 @@ function playStorePhase(run: GameRun, { who, answers }: PlayedRow): void {
     impossible(`${who}'s last operation is a read, and a read only sends repairs`);
   if (replies.size < R)
     impossible(`${who} has sent no value, because that takes replies from ${R} replicas in time`);
+  // A read may leave its write-back to a short timer.
+  const hasGoneOn = () =>
+    lastOf(run.trace, who)?.end !== undefined || sentSince(run, since, who).some(isStore);
+  if (op === 'read') waitUntil(run, hasGoneOn, DISK_MS);
   for (const [to, cell] of answers) {
     const findStore = () => sentSince(run, since, who, to).find(isStore);
     // A write may send its value to some replicas first, and to the others when those stay silent.

@@ -236,7 +236,7 @@ ${keep}`,
         `for (const replica of quorum.replicas) {
       this.send(replica, { type: 'store', request, key, version, value });
     }`,
-        `const [master = ''] = this.replies.keys();
+        `const [master = ''] = [...this.replies.keys(), ...quorum.replicas];
     const store = { type: 'store', request, key, version, value } as const;
     this.unsent = quorum.replicas.filter((id) => id !== master).map((id) => [id, store]);
     this.send(master, store);

@@ -307,6 +307,7 @@ export default mistakes({
   'repairs nothing': {
     edit: ['    this.readRepair(operation, latest);\n', ''],
     breaks: 'read-repair',
+    breaksNoOther: true,
     lesson:
       'Without a repair, a replica that missed a write stays behind until the next one. Only the reading client knows which replicas those are.',
   },
@@ -715,5 +716,61 @@ export default mistakes({
     breaks: 'write-reaches-w',
     needs: 'a key that moves to other replicas',
     lesson: 'A key can move to other replicas. Each operation says which ones to use.',
+  },
+  'compares versions on arrival, and saves them later': {
+    edit: [
+      [
+        '      this.disk.write(key, { version, value });\n      this.disk.flush();\n',
+        `      this.batch.push([from, { type: 'store', request, key, version, value }]);
+      return this.setTimer('save', 2);
+`,
+      ],
+      [
+        '  held(key: string)',
+        `  batch: [ProcessId, Store][] = [];
+
+  override timeout(): void {
+    for (const [, { key, version, value }] of this.batch) this.disk.write(key, { version, value });
+    this.disk.flush();
+    for (const [to, { request, key }] of this.batch.splice(0)) this.send(to, { type: 'stored', request, key });
+  }
+
+  held(key: string)`,
+      ],
+    ],
+    breaks: 'replica-keeps-newest',
+    needs: 'two stores that arrive before the same flush',
+    lesson:
+      'Both are newer than what the disk has, but the second may be older than the first. Compare when you write.',
+  },
+  'takes null for a deletion, and cleans it up after ten days': {
+    edit: [
+      [
+        'this.disk.write(key, { version, value });',
+        "this.disk.write('time of ' + key, this.now());\n      this.disk.write(key, { version, value });",
+      ],
+      [
+        'return this.disk.read<Versioned>(key) ?? neverWritten;',
+        `const held = this.disk.read<Versioned>(key) ?? neverWritten;
+    const ageMs = this.now() - (this.disk.read<number>('time of ' + key) ?? 0);
+    return held.value === null && ageMs > 10 * 86_400_000 ? neverWritten : held;`,
+      ],
+    ],
+    breaks: 'replica-keeps-newest',
+    needs: 'ten days without a write',
+    lesson:
+      'Another replica may still have the value from before. Without the newer version, that value wins again.',
+  },
+  'forgets its counter after an hour without a write': {
+    edit: [
+      ['  counter = 0;\n', '  counter = 0;\n  wroteMs = 0;\n'],
+      [
+        '    this.counter = Math.max(',
+        '    if (this.now() - this.wroteMs > 3_600_000) this.counter = 0;\n    this.wroteMs = this.now();\n    this.counter = Math.max(',
+      ],
+    ],
+    breaks: 'time-out-is-pending',
+    needs: 'an hour without a write',
+    lesson: 'A pending write never expires, so its version stays used for good.',
   },
 });

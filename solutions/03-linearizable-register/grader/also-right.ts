@@ -107,8 +107,8 @@ export default alsoRight(
       ],
       [
         writeBack,
-        `    const agree = [...this.replies.values()].every((each) => !isNewer(latest.version, each.version));
-    if (this.isChecking && agree) return this.respond(latest.value);
+        `    const isUnanimous = [...this.replies.values()].every((each) => !isNewer(latest.version, each.version));
+    if (this.isChecking && isUnanimous) return this.respond(latest.value);
 ${writeBack}`,
       ],
       [fields, `${fields}  isChecking = false;\n`],
@@ -122,6 +122,21 @@ ${writeBack}`,
     'a write that finds its own value passes that on, as a read does': [
       "if (operation.op === 'read') this.writeBack",
       "if (operation.op === 'read' || operation.value === latest.value) this.writeBack",
+    ],
+  },
+  {
+    'leaves the write-back to a timer of 15 ms': [
+      [fields, `${fields}  found: { request: number; latest: Versioned } | undefined;\n`],
+      [
+        writeBack,
+        "    this.found = { request: operation.request, latest };\n    this.setTimer('write back', 15);\n",
+      ],
+      [
+        timer,
+        `    const { operation, found } = this;
+    if (timer === 'write back' && found && operation?.request === found.request) this.store(operation, found.latest);
+${timer}`,
+      ],
     ],
   },
 );

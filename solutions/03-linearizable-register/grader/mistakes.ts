@@ -389,6 +389,7 @@ export default mistakes({
       "    this.acks.clear();\n    this.setTimer('operation', operationTimeoutMs);\n",
     ],
     breaks: 'ends-in-time',
+    breaksNoOther: true,
     lesson: 'The 200 ms are for the whole operation. Its caller relies on that.',
   },
   'forgets its counter once a read has found it': {
@@ -470,5 +471,22 @@ export default mistakes({
     breaks: 'majority-read',
     lesson:
       'The replicas compare names with >, where Bob comes before alice. Use `newest`, so that clients agree with them.',
+  },
+  'writes back a little later, for whichever operation is under way': {
+    needs: 'a read whose time is up just before its write-back',
+    edit: [
+      ['  counter = 0;\n', '  counter = 0;\n  pending = neverWritten;\n'],
+      [
+        '    this.store(operation, latest);\n',
+        "    this.pending = latest;\n    this.setTimer('later', 15);\n",
+      ],
+      [
+        "    if (timer === 'operation')",
+        "    if (timer === 'later' && this.operation) this.store(this.operation, this.pending);\n    if (timer === 'operation')",
+      ],
+    ],
+    breaks: 'one-ack-is-too-few',
+    lesson:
+      "The read may have been given up meanwhile, and the next operation then ends with that read's value. Check that it's still the same request.",
   },
 });

@@ -1,6 +1,8 @@
 // One replica, r1, among scripted clients. So a replica can be tested before the attendee has written a client.
 import {
   crashes,
+  leap,
+  LEAP_MS,
   type ProcessId,
   Protocol,
   says,
@@ -57,6 +59,7 @@ export function playSteps(steps: readonly Step[], planCrash = (world: World) => 
       if (step.again) crashes(world, 'r1', step.again);
       world.restart('r1').runFor(0);
     }
+    if (step.does === 'idle') leap(world.runFor(DISK_MS), 365 * LEAP_MS.days);
     if (step.does !== 'ask') continue;
     const message = asLegalRequest(step.client, step.message, sent);
     sent.push({ ...message, client: step.client });

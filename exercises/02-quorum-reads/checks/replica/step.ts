@@ -7,6 +7,8 @@ export type Step =
   /** The replica may crash `again` while it starts. */
   | { readonly does: 'restart'; readonly again?: Crash }
   | Crash
+  /** A year passes without a request. */
+  | { readonly does: 'idle' }
   /** The message arrives so many `times`, each followed by a pause. Without a pause, the next step may come before the reply. */
   | {
       readonly does: 'ask';
@@ -25,6 +27,7 @@ export const RESTART: Step = { does: 'restart' };
 
 /** The words for a step in a counterexample. */
 export function stepInWords(step: Step): string {
+  if (step.does === 'idle') return 'a year passes';
   if (step.does !== 'ask') return 'r1 restarts';
   const { client, message } = step;
   return `${client} ${message.type === 'store' ? `stores version ${nameOf(message.version)} under` : 'fetches'} ${message.key}${step.times > 1 ? ' twice' : ''}`;
