@@ -295,4 +295,27 @@ export default mistakes({
     lesson:
       "A silent node may only be cut off. If you never try again, you won't notice that the cut is over.",
   },
+  'writes off a node that has been silent for three hours': {
+    needs: 'a cut of three hours',
+    edit: [
+      [
+        '  busy = false;\n  /**',
+        '  silentSince = new Map<ProcessId, number>();\n  busy = false;\n  /**',
+      ],
+      [
+        "      this.send(peer, { type: 'store',",
+        `      const sinceMs = this.silentSince.get(peer) ?? this.now();
+      this.silentSince.set(peer, sinceMs);
+      if (this.now() - sinceMs > 3 * 3_600_000) continue;
+      this.send(peer, { type: 'store',`,
+      ],
+      [
+        'const { request } = message;',
+        'const { request } = message;\n    this.silentSince.delete(from);',
+      ],
+    ],
+    breaks: 'async-write',
+    lesson:
+      'A cut can last for a weekend. If you only wait for the other node to speak first, it may do the same.',
+  },
 });
