@@ -30,7 +30,13 @@ export default mistakes({
     },
   },
   'takes a majority of the answers, not of the replicas': {
-    edit: ['majority(this.replicas.length)', 'majority(this.answers.size)'],
+    edit: [
+      ['    const quorum = majority(this.replicas.length);\n', ''],
+      [
+        '    if (yes >= quorum)',
+        '    const quorum = majority(this.replicas.length - missing);\n    if (yes >= quorum)',
+      ],
+    ],
     breaks: 'never-two-winners',
     lesson:
       "If the network splits, both sides get a majority of the replicas that they can reach. Compare with all the replicas you asked, even if some don't answer.",
@@ -132,7 +138,7 @@ export default mistakes({
       "The slowest replica sets the pace, and if one is down, you wait for the timer. But once you have a majority, the other answers can't change the outcome.",
   },
   'fails only at a majority of no': {
-    edit: ['yes + missing < quorum', 'this.answers.size - yes >= quorum'],
+    edit: ['yes + missing < quorum', 'this.replicas.length - missing - yes >= quorum'],
     breaks: 'failed-at-once',
     bet: "Return 'failed' only when a majority has said no. Which guarantee breaks?",
     lesson:

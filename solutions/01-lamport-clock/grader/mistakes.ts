@@ -30,7 +30,7 @@ export default mistakes({
   'shares one counter among all clocks': {
     edit: [
       ['export class LamportClock {', 'let now = 0;\nexport class LamportClock {'],
-      ['time = 0;', 'get time() { return now; }\n  set time(time) { now = time; }'],
+      ['  time = 0;', '  get time() { return now; }\n  set time(time) { now = time; }'],
     ],
     breaks: 'no-shared-clock',
     lesson:
