@@ -2,8 +2,6 @@
 
 const NEXT_INDEX_MOVES_ON =
   'This leader moves nextIndex to the end of its log whenever it sends, so a late no only makes it send some entries once more.';
-const COMMITS_AGAIN =
-  'What is applied stays applied, and a new leader learns the commitIndex again as soon as a majority has its empty entry.';
 
 export default [
   {
@@ -22,15 +20,6 @@ export default [
     mistakes: ['moves nextIndex on only with matchIndex'],
     because: NEXT_INDEX_MOVES_ON,
   },
-  ...[
-    'adds an empty entry when it begins to lead',
-    'adds an empty entry, and moves nextIndex on when it sends',
-    'adds an empty entry, and sends one entry for each answer',
-  ].map((design) => ({
-    design,
-    mistakes: ['lets its commitIndex go back'],
-    because: COMMITS_AGAIN,
-  })),
   {
     design: 'adds an empty entry, and sends one entry for each answer',
     mistakes: [
