@@ -83,7 +83,7 @@ describe('a run that no longer fits', () => {
     ['22', 'any-order', { values: [[write, { ...write, who: 's9' }]] }, /turn 2 .* no server 's9'/],
     ['22', 'any-order', { values: [[{ ...write, others: ['s9'] }]] }, /turn 1 .* no server 's9'/],
     ['22', 'any-order', { values: [[{ ...write, act: 'sing' }]] }, /turn 1 .* no act 'sing'/],
-    ['22', 'any-order', { values: [[], [write]] }, /a check that this guarantee no longer has/],
+    ['22', 'partitions', { values: [[], [write]] }, /a check that this guarantee no longer has/],
     ['22', 'any-order', { route }, /a check that this guarantee no longer has/],
     [
       '01',

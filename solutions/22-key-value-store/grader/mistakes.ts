@@ -190,10 +190,10 @@ export default mistakes({
     lesson:
       'A copy of its last append then counts again. A store that lets sessions expire has to refuse what it no longer recognises.',
   },
-  'stops campaigning after 50 elections without a winner': {
+  'stops campaigning after 20 elections without a winner': {
     edit: [
       ['private round = 0;', 'private round = 0;\n  private campaigns = 0;'],
-      ['this.campaign();', 'if (++this.campaigns <= 50) this.campaign();'],
+      ['this.campaign();', 'if (++this.campaigns <= 20) this.campaign();'],
       ['this.leader = from;', 'this.leader = from;\n    this.campaigns = 0;'],
     ],
     breaks: 'storms',

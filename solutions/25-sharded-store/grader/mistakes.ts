@@ -101,7 +101,7 @@ export default mistakes({
     bet: 'What if a group that has voted yes gives up when the outcome takes too long?',
     classic: true,
   },
-  'stops asking for a missing outcome after 30 seconds': {
+  'stops asking for a missing outcome after 100 tries': {
     edit: [
       [
         '  reminders(): Output[] {\n',
@@ -109,7 +109,7 @@ export default mistakes({
       ],
       [
         '.filter(([, { coordinator }]) => coordinator !== this.name)',
-        '.filter(([id, { coordinator }]) => coordinator !== this.name && (this.asked[id] = (this.asked[id] ?? 0) + 1) <= 300)',
+        '.filter(([id, { coordinator }]) => coordinator !== this.name && (this.asked[id] = (this.asked[id] ?? 0) + 1) <= 100)',
       ],
     ],
     breaks: 'any-network',
