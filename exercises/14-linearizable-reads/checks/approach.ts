@@ -2,6 +2,7 @@
 // and some runs only suit some of them.
 import { row } from '#harness';
 import { clusterOf, THREE } from './cluster.ts';
+import { COLLECT_MS, TICK_MS } from './conditions.ts';
 import { type AnyMessage, messages } from './messages.ts';
 import type { ReadProtocol } from './state.ts';
 
@@ -22,12 +23,22 @@ export function canHavePartners(protocol: ReadProtocol): boolean {
 export const readsThroughTheLog = (protocol: ReadProtocol) =>
   messagesForOneRead(protocol).some((it) => it.type === 'AppendEntries' && it.entries.length > 0);
 
-function messagesForOneRead(protocol: ReadProtocol): readonly AnyMessage[] {
+/** Whether the attempt collects its very first read for no longer than the lesson allows. */
+export const asksSoonAtFirst = (protocol: ReadProtocol) =>
+  messagesForOneRead(protocol, row(`wait ${COLLECT_MS + TICK_MS} ms`)).some(
+    (it) => it.type !== 'Read',
+  );
+
+/** All that's sent from a read on, until the end of the row `next`. */
+function messagesForOneRead(
+  protocol: ReadProtocol,
+  next = row('bob gets a value', ['s2']),
+): readonly AnyMessage[] {
   const run = protocol.start(clusterOf(THREE, ['bob'], 1), []);
   for (const text of ['s1 leads', 's1 replicates']) protocol.playRow(run, row(text, ['s2', 's3']));
   const { length } = run.trace.all('send');
   protocol.playRow(run, row('bob reads at s1'));
-  protocol.playRow(run, row('bob gets a value', ['s2']));
+  protocol.playRow(run, next);
   const sent = run.trace.all('send').slice(length);
   return sent.map(({ message }) => message as AnyMessage);
 }

@@ -1,9 +1,10 @@
 // All that only serves marks, hints and diagrams. docs/checks.md describes the options.
 import { drawnAs, gradedBy } from '#harness';
+import { asksSoonAtFirst } from './approach.ts';
 import { formatter } from './formatter.ts';
 import { leadershipConfirmed } from './invariants.ts';
 import { collectsBriefly, forgetsAnsweredReads, noDiskWrites } from './obligations.ts';
-import { upToDate } from './protocol.ts';
+import { basics, upToDate } from './protocol.ts';
 import { covers } from './real-time.ts';
 
 drawnAs(formatter);
@@ -12,19 +13,18 @@ const noStaleReads = Object.keys(upToDate.invariants);
 
 gradedBy({
   'gets-a-value': {
-    explains: [
-      ...noStaleReads,
-      collectsBriefly,
-      forgetsAnsweredReads,
-      'repliesAsAgreed',
-      'servesReads',
-    ],
+    explains: [...noStaleReads, forgetsAnsweredReads, 'repliesAsAgreed', 'servesReads'],
+    judges: [collectsBriefly],
   },
   'old-leader': { explains: noStaleReads },
   'late-answers': { explains: [...noStaleReads, leadershipConfirmed] },
   'new-enough': { explains: noStaleReads },
   'no-disk': { explains: [noDiskWrites] },
-  'any-leaders': { explains: [...noStaleReads, 'servesReads'] },
+  'any-leaders': {
+    explains: [...noStaleReads, 'servesReads'],
+    // Only its long runs show whether a leader collects for longer and longer.
+    judges: [{ name: collectsBriefly.name, applies: () => asksSoonAtFirst(basics) }],
+  },
 
   linearizable: {
     invariants: noStaleReads,

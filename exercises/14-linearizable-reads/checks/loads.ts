@@ -21,7 +21,10 @@ const MIXES = {
     "s1's clock races",
   ],
   elections: ['s1 is elected again', 's1 restarts'],
-  lasting: ['replies take seconds', 'applying takes seconds', 'a long outage', 'followers are away for days', 'a backlog lasts'],
+  lasting: [
+    'replies take seconds', 'only one follower is quick', 'applying takes seconds', 'a long outage',
+    'followers are away for days', 'a backlog lasts',
+  ],
 } as const;
 
 type Mix = keyof typeof MIXES;
@@ -51,6 +54,8 @@ const HUGE = {
 const STALL_MS = 12_000;
 /** How long a long outage lasts: more than a month, and more than thirty retries. */
 const DAYS_AWAY = 40;
+/** With so many reads on each of those days, a follower that's away misses more than a hundred questions. */
+const READS_A_DAY = 3;
 
 /** Delays: the leader's round trip to its followers, and its time from committing an entry to applying it. */
 const QUICK = { replyMs: ROUND_TRIP_MS, applyMs: 0 };
@@ -85,7 +90,9 @@ export const lastingTroubles = (protocol: ReadProtocol) => () => {
   if (readsThroughTheLog(protocol)) return;
   for (const name of MIXES.lasting) {
     const draw = drawFor(name);
-    const { moves } = underLoad(protocol, draw.pick([3, 5]), USUAL);
+    // Of three servers, one quick follower would make a majority.
+    const size = name === 'only one follower is quick' ? 5 : draw.pick([3, 5]);
+    const { moves } = underLoad(protocol, size, USUAL);
     for (const next of [name, 'messages get lost', 'a read'] as const) moves[next](draw);
   }
 };
@@ -223,8 +230,9 @@ function underLoad(protocol: ReadProtocol, size: number, sizes: typeof USUAL) {
   const electAfter = (draw: Draw, first: () => void) => {
     serve(prepareLoadForFault(draw), () => {
       play('loss: s1 was elected again');
-      // The reads have just arrived, or a leader that collects them has asked.
-      wait(sizes === HUGE ? 2 : draw.pick([2, COLLECT_MS + 10]));
+      // The reads have just arrived, or a leader that collects them has asked. Hundreds of them should all be waiting.
+      if (sizes === HUGE) whileCut('questions get lost', inReach, 'to', () => wait(COLLECT_MS));
+      else wait(draw.pick([2, COLLECT_MS + 10]));
       first();
       elect();
     });
@@ -232,7 +240,7 @@ function underLoad(protocol: ReadProtocol, size: number, sizes: typeof USUAL) {
   };
   /** s1 stays a candidate for so long that the attempt's timers run out. */
   const campaignInVain = () =>
-    whileCut('requests for votes get lost', inReach, 'to', () => {
+    whileCut('all that s1 sends gets lost', [...inReach, ...KIOSKS], 'to', () => {
       play('s1 campaigns');
       wait(150);
     });
@@ -310,6 +318,15 @@ function underLoad(protocol: ReadProtocol, size: number, sizes: typeof USUAL) {
       stall({}, `replies took ${STALL_MS} ms`, `wait ${STALL_MS} ms`, 'release');
       serveOneMore();
     },
+    'only one follower is quick'() {
+      play('s1 holds links', inReach.slice(1), 'from');
+      stall(
+        { times: 3, gapMs: 150 },
+        'only one follower was quick',
+        `wait ${ANSWER_MS} ms`,
+        'release',
+      );
+    },
     'applying takes seconds'() {
       setDelays({ ...QUICK, applyMs: STALL_MS });
       play('alice writes x at s1');
@@ -329,7 +346,7 @@ function underLoad(protocol: ReadProtocol, size: number, sizes: typeof USUAL) {
     'followers are away for days'() {
       reachOnly(followers.slice(0, followersForMajority));
       repeat(DAYS_AWAY, () => {
-        serve();
+        repeat(READS_A_DAY, serve);
         passDay();
       });
       reachOnly(followers.slice(-followersForMajority));

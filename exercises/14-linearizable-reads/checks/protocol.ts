@@ -1,5 +1,5 @@
 // Puts the cluster, the invariants and the verbs together into the protocol that plays tables and judges runs.
-import { Protocol, type Schedule } from '#harness';
+import { optional, Protocol, type Schedule } from '#harness';
 import { cluster, connectClients } from './cluster.ts';
 import { faultVerbs } from './fault-verbs.ts';
 import { invariants, leadershipConfirmed, linearizability } from './invariants.ts';
@@ -10,7 +10,7 @@ import { initial, next, OBSERVED, type ReadProtocol } from './state.ts';
 import { variants } from './variants.ts';
 import { verbs } from './verbs.ts';
 
-export const rules = [noDiskWrites, collectsBriefly, forgetsAnsweredReads];
+export const rules = [noDiskWrites, optional(collectsBriefly), forgetsAnsweredReads];
 export const definition = {
   cluster,
   setUp: connectClients,

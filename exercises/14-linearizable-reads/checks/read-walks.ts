@@ -3,7 +3,7 @@
 // elected. `play(text, ids)` plays a row whose messages reach these servers. A "question" is a message with which a
 // leader asks a follower whether it still leads. A "rival" is another server that has won a later term, and a "kiosk" a
 // client with many open reads. `draw.chance(n)` is true once in n times.
-import { type Draw, LARGE, type ProcessId, shuffled, walksOfMoves } from '#harness';
+import { type Draw, drawFor, LARGE, type ProcessId, shuffled, walksOfMoves } from '#harness';
 import { canHavePartners } from './approach.ts';
 import { KIOSKS } from './client.ts';
 import { FIVE } from './cluster.ts';
@@ -38,7 +38,12 @@ const MIXES = {
 } as const;
 
 type Mix = keyof typeof MIXES;
-type Move = (typeof MIXES)[Mix][number];
+type Move = (typeof MIXES)[Mix][number] | 'a long term ends';
+
+/** The reads of a long term that each get a round of their own. That's more than a ring of 256 holds. */
+const LONG_TERM_ROUNDS = 300;
+/** A long term ends early after so many trace entries, because right code may be far less frugal. */
+const LONG_TERM_ENTRIES = 40_000;
 
 /**
  * For an `example`: `count` walks. A read needs both a majority's yes and the applied entries. The last move brings
@@ -48,19 +53,33 @@ export function readWalks(protocol: ReadProtocol, count: number, ...mixes: Mix[]
   const mix = mixes.flatMap((name): readonly Move[] => MIXES[name]);
   const last = mixes.includes('writes') ? 'the yeses come first' : 'the entries come first';
   return () => {
-    const servers = [ScriptedServer, canHavePartners(protocol) ? RejectsOldTerms : ScriptedServer];
-    const begin = (first: Draw) => readMoves(protocol, first, first.pick(servers));
+    const servers = [ScriptedServer, partnerIfPossible(protocol)];
+    const begin = (first: Draw) =>
+      readMoves(protocol, first, first.pick(servers), first.pick([3, 3, 4, 5, 5]));
     walksOfMoves({ count, length: 10, mix, last, begin });
   };
 }
 
-/** Starts a cluster that s1 leads, and returns the moves that act on it. `first` draws its size and first state. */
+/**
+ * For an `example`: one term with hundreds of rounds. A burst of reads wouldn't do, because a leader that collects reads
+ * needs only a few rounds for it.
+ */
+export const longTerm = (protocol: ReadProtocol) => () => {
+  const draw = drawFor('long term');
+  readMoves(protocol, draw, partnerIfPossible(protocol), FIVE.length)['a long term ends'](draw);
+};
+
+const partnerIfPossible = (protocol: ReadProtocol) =>
+  canHavePartners(protocol) ? RejectsOldTerms : ScriptedServer;
+
+/** Starts a cluster that s1 leads, and returns the moves that act on it. `first` draws its first state. */
 function readMoves(
   protocol: ReadProtocol,
   first: Draw,
   Server: typeof ScriptedServer,
+  size: number,
 ): Moves<Move> {
-  const ids = FIVE.slice(0, first.pick([3, 3, 4, 5, 5]));
+  const ids = FIVE.slice(0, size);
   const followers = ids.slice(1);
   const { run, play } = startRun(protocol, ids, ['alice', ...KIOSKS], 0, () => Server);
   /** What alice writes. Often there are so few values that one comes back. If the list is empty, each write has its own. */
@@ -196,6 +215,37 @@ function readMoves(
       if (draw.chance(2)) play('s1 asks', loyal());
       play(`${draw.pick([1, 40])} days later`);
       moves[draw.pick(['a client asks again', 'several are served'] as const)](draw);
+    },
+    'a long term ends'(draw) {
+      const commit = () => {
+        play('s1 replicates', followers);
+        play('s1 advances fully');
+      };
+      const goesOnUntil = (count: number) =>
+        reads.length < count && run.trace.length < LONG_TERM_ENTRIES;
+      commit();
+      while (goesOnUntil(LONG_TERM_ROUNDS)) {
+        read();
+        play('s1 asks', someFollowers(draw, 1));
+        play('s1 loses', followers);
+      }
+      // Hundreds of reads wait, and old and late answers arrive.
+      while (goesOnUntil(LARGE.many)) {
+        read();
+        play('s1 loses', followers);
+      }
+      replayAnswers(draw);
+      read();
+      play('s1 asks', followers, 'late');
+      read();
+      play('s1 hears', followers);
+      // The last question is still on its way when s1 leads again, in a term with two digits.
+      play(`wait ${COLLECT_MS} ms`);
+      repeat(9, () => play('s1 campaigns'));
+      play('s1 leads', followers);
+      commit();
+      read();
+      play('s1 asks', followers);
     },
 
     'a rival is elected'(draw) {

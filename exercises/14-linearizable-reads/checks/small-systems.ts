@@ -13,6 +13,7 @@ import {
 import { historyAfter } from '../../shared/linearizable-history.ts';
 import type { Message } from '../linearizable-reads.ts';
 import { Client } from './client.ts';
+import { COLLECT_MS } from './conditions.ts';
 import type { AnyMessage } from './messages.ts';
 import { ScriptedServer, type Server, TIMERS } from './server.ts';
 
@@ -49,6 +50,7 @@ function threeServers(explain: Explain, calls: NonNullable<Small['calls']>): Sma
     clients: { alice: RetryOnceClient, bob: RetryOnceClient },
     calls,
     timeouts: 1,
+    deferredWork: { isDeferred: (_timer, ms) => ms <= COLLECT_MS },
     // The search stops after `firstStates` states, but not before it has tried all runs of `deepEnough` steps.
     deepEnough: 18,
     firstStates: 100_000,

@@ -8,12 +8,12 @@ import type { ReadProtocol } from './state.ts';
 const FINAL_WAIT_MS = 6_000;
 
 /**
- * A table as it's drawn, and with odd values. One with late answers is also played `with partners`: servers that say
+ * A table as it's drawn, and with odd values. One with questions is also played `with partners`: servers that say
  * no to a question of an old term, where the attempt might stay silent.
  */
 export function variants({ rows }: Schedule, protocol: ReadProtocol): Row[][] {
-  const hasLateAnswers = rows.some(({ answers }) => [...answers.values()].includes('late'));
+  const hasQuestions = rows.some(({ deed }) => deed.endsWith('asks'));
   const setups = [[], ['with the servers reversed', 'x is punctuation', 'y is ""']];
-  if (hasLateAnswers && canHavePartners(protocol)) setups.push(['with partners']);
+  if (hasQuestions && canHavePartners(protocol)) setups.push(['with partners']);
   return setups.map((setup) => [...setup.map(rowOf), ...rows, rowOf(`rest ${FINAL_WAIT_MS} ms`)]);
 }

@@ -96,19 +96,19 @@ export const verbs = [
     write(run, row.who, row.written, row.at, reached(row)),
   ),
 
-  verb('{who} reads at {at:process}', (run, { who, at }) =>
-    sendRequest(run, who, at, (client) => client.reads(at)),
-  ),
-
-  // A kiosk is a client with many open reads. It sends the read with this number once.
-  verb('{who} reads {id:number} at {at:process}', (run, { who, id, at }) =>
-    sendRequest<LoadClient>(run, who, at, (kiosk) => kiosk.sendRead(id, at, 'never')),
-  ),
-
-  verb('{who} retries', (run, { who }) => {
-    fireTimer(run, who, 'asks again', 'refused');
-    applyAndReply(run);
+  verb('{who} reads at {at:process}', (run, { who, at }) => {
+    if (isTurnedAway(run, at, () => sendRequest(run, who, at, (client) => client.reads(at))))
+      retry(run, who);
   }),
+
+  // A kiosk is a client with many open reads. It only sends this one again if the leader refuses it.
+  verb('{who} reads {id:number} at {at:process}', (run, { who, id, at }) => {
+    const send = () =>
+      sendRequest<LoadClient>(run, who, at, (kiosk) => kiosk.sendRead(id, at, 'never'));
+    if (isTurnedAway(run, at, send)) send();
+  }),
+
+  verb('{who} retries', (run, { who }) => retry(run, who)),
 
   // The leader and some followers talk until a client's last read has its value.
   verb('{who} gets {result:x|y|z|nothing|a value}', TALKS, (run, row) => {
@@ -195,6 +195,22 @@ export const verbs = [
   // A follower has to answer the questions of the last row `probes`.
   verb('{who} replies', (run, { who }) => expectReplies(run, who)),
 ];
+
+/**
+ * Sends a read, and returns whether a leader has refused it. Its client then has to ask again before the next row,
+ * because the rows after it only test a leader that has a read waiting.
+ */
+function isTurnedAway(run: ReadRun, at: ProcessId, send: () => void): boolean {
+  const before = { index: run.trace.length - 1 };
+  send();
+  const refusal = run.history.since(before).last('Refused', { by: at });
+  return refusal?.leaderId === at;
+}
+
+function retry(run: ReadRun, client: ProcessId): void {
+  fireTimer(run, client, 'asks again', 'refused');
+  applyAndReply(run);
+}
 
 function applySome(run: ReadRun, id: ProcessId, count: number): void {
   const server = serverOf(run, id);
