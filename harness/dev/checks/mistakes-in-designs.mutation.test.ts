@@ -49,14 +49,37 @@ describe.each(ourExercises)('$id', async (exercise) => {
   });
 
   for (const [nth, { title, mutants }] of designs.entries()) {
-    test.for(isSample ? sampleFor(nth, mutants) : mutants)(`${title}: $title`, async (mutant) => {
-      const advice = mutant.isHarmless
-        ? 'harmless.ts calls this mistake harmless in this design, but the tests catch it'
-        : 'No test catches this mistake in this design. Add the check that is missing, or say in harmless.ts why it does no harm';
-      expect(await isCaught(exercise, mutant), advice).toBe(!mutant.isHarmless);
-    });
+    test.for(isSample ? sampleFor(nth, mutants) : mutants)(`${title}: $title`, (mutant) =>
+      mutant.isHarmless ? expectToPass(exercise, mutant) : expectToBeCaught(exercise, mutant),
+    );
   }
 });
+
+/** Some guarantee has to be violated. An exception doesn't count, since it only shows that the edit doesn't fit. */
+async function expectToBeCaught(exercise: Exercise, { code, breaks }: Mutant): Promise<void> {
+  const guarantees = await guaranteesOf(exercise, exercise.solution, code);
+  const likeliestFirst = guarantees.toSorted(
+    (a, b) => Number(b.id === breaks) - Number(a.id === breaks),
+  );
+  const errors: string[] = [];
+  const isCaught = likeliestFirst.some((each) => {
+    const { verdict, story } = judgeOnce(each, { shrinks: false });
+    if (verdict === 'error') errors.push(story);
+    return verdict === 'violated';
+  });
+  const advice = errors[0]
+    ? `This edit breaks the code of this design, so reword one of the two.\n${errors[0]}`
+    : "No test catches this mistake in this design. Add the check that's missing, or say in harmless.ts why it does no harm";
+  expect(isCaught, advice).toBe(true);
+}
+
+/** A harmless mutant is one more right answer, so it gets the few runs that those get. */
+async function expectToPass(exercise: Exercise, { code }: Mutant): Promise<void> {
+  for (const guarantee of await guaranteesOf(exercise, exercise.solution, code)) {
+    const { verdict, story } = judgeOnce(guarantee, { shrinks: false, quick: true });
+    expect(verdict, `harmless.ts calls this mistake harmless here, but:\n${story}`).toBe('holds');
+  }
+}
 
 /** The answer with each of the mistakes whose edit fits into it. */
 function mutantsOf(
@@ -83,15 +106,4 @@ function sampleFor(nth: number, mutants: readonly Mutant[]): readonly Mutant[] {
   const classics = harmful.filter(({ classic }) => classic);
   const choice = classics.length > 0 ? classics : harmful;
   return choice.filter((_, place) => place === nth % choice.length);
-}
-
-/**
- * Whether any guarantee is violated. The one that the mistake `breaks` in our solution is tried first. A harmless mutant
- * is one more right answer, so it only gets the few runs that those get.
- */
-async function isCaught(exercise: Exercise, { code, breaks, isHarmless }: Mutant) {
-  const guarantees = await guaranteesOf(exercise, exercise.solution, code);
-  return guarantees
-    .toSorted((a, b) => Number(b.id === breaks) - Number(a.id === breaks))
-    .some((each) => judgeOnce(each, { shrinks: false, quick: isHarmless }).verdict === 'violated');
 }

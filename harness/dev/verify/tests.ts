@@ -108,7 +108,7 @@ function checksOf(exercise: Exercise): string[] {
   const always = checks('documents layers');
   if (isOutage(exercise)) return [...always, ...checks('outages')];
   const own = checks(
-    'agendas also-right decks designs game lessons marks mistakes openings replay solutions steps',
+    'agendas also-right decks designs game lessons marks mistakes mistakes-in-designs openings replay solutions steps',
   );
   const deck = read(filesOf(exercise).deck) === '' ? [] : ['slides/player/decks.', 'slides/scenes'];
   const tour = tourFile(exercise) === undefined ? [] : checks('good-runs tours take-over');
