@@ -205,6 +205,8 @@ function readMoves(
       read(KIOSKS[0], id);
       play('s1 asks', someFollowers(draw));
       repeat(draw.pick([1, 1, 3]), read);
+      // If the leader collects reads, the copy either joins the others or begins a round of its own.
+      if (draw.chance(2)) play(`wait ${COLLECT_MS} ms`);
       send(KIOSKS[0], id);
       replayAnswers(draw);
     },

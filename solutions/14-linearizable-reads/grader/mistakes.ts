@@ -907,6 +907,26 @@ ${asks}`,
     breaks: 'late-answers',
     lesson: 'No message is too old to arrive. Within a term, a round may never come back.',
   },
+  // Like etcd: https://github.com/etcd-io/etcd/pull/21399
+  'collects reads, and names each round after the first of them': {
+    needs: 'a repeated read that begins a round, and an old yes',
+    edit: [
+      ...collects('this.waitMs = 5;'),
+      [fields, `${fields}\n  private numbers: Record<string, number> = {};`],
+      [
+        newRound,
+        `    const count = Object.keys(this.numbers).length;
+    if (!this.isCollecting) this.round = this.numbers[client + ' ' + id] ??= count + 1;\n`,
+      ],
+      [
+        counts,
+        'if (this.reads.indexOf(read) <= this.reads.findLastIndex((it) => it.round === round)) read.confirmedBy.add(from);',
+      ],
+    ],
+    breaks: 'late-answers',
+    lesson:
+      'A client repeats a read with the same id, so the yes to its first copy also fits the new round. Count the rounds yourself.',
+  },
   'puts a repeated read last, and lets the others move up in its rounds': {
     needs: 'a read that is repeated while a newer one waits',
     edit: [

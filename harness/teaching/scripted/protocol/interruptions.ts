@@ -13,7 +13,7 @@ const MAX_GROWTH = 3;
 
 /** A run's waits for deferred work. A first run only counts them, and a replay skips some. */
 export class Waits {
-  /** The waits that were skipped: which timer was running, and the entry of the trace at which the run went on. */
+  /** The timers that were running when a wait was skipped, each with the entry of the trace at which the run went on. */
   readonly skipped: { readonly id: string; readonly timer: string; readonly index: number }[] = [];
   readonly #world: Simulation;
   /** The names of the short timers that have ended a wait of the first run. */
@@ -50,15 +50,15 @@ export class Waits {
   skipsNext(): boolean {
     if (this.#turn === undefined || this.isSkipping) return this.isSkipping;
     const world = this.#world;
-    const [running] = world.ids.flatMap((id) =>
+    const running = world.ids.flatMap((id) =>
       world
         .machine(id)
         .timers.running()
         .filter(({ name }) => this.#timers.has(name))
         .map(({ name }) => ({ id, timer: name, index: world.trace.length })),
     );
-    if (running === undefined || this.#count++ % MAX_REPLAYS !== this.#turn) return false;
-    this.skipped.push(running);
+    if (running.length === 0 || this.#count++ % MAX_REPLAYS !== this.#turn) return false;
+    this.skipped.push(...running);
     return (this.isSkipping = true);
   }
 }
@@ -104,7 +104,8 @@ export function interruptDeferredWork<Run extends WaitingRun, Row>(
 
 /** Says that the run was interrupted, because it may differ from the table that the attendee reads. */
 function remarkOn({ evidence }: Broken, { skipped }: Waits): string {
-  const brokeAt = evidence?.at.at(-1)?.index ?? Infinity;
-  const last = skipped.findLast(({ index }) => index <= brokeAt);
+  const broke = evidence?.at.at(-1);
+  const before = skipped.filter(({ index }) => index <= (broke?.index ?? Infinity));
+  const last = before.findLast(({ id }) => id === broke?.process) ?? before.at(-1);
   return last ? ` This run went on without waiting for ${last.id}'s timer '${last.timer}'.` : '';
 }
