@@ -141,12 +141,8 @@ export function withJoinedRecords(wal: LogProtocol): void {
  * run, and then again with a crash inside each step in which the log has used its file in a new way.
  */
 export function withRareSteps(wal: LogProtocol): void {
-  const round = (n: number) => [
-    `alice sets a=${n}`,
-    'bob sets b=red',
-    'db flushes',
-    'bob rewinds by 1',
-  ];
+  // A rewind also flushes. Only the first few kinds of step get a crash, so a round has as few as it can.
+  const round = (n: number) => [`alice sets a=${n}`, 'bob sets b=red', 'bob rewinds by 1'];
   const rows = Array.from({ length: LARGE.setbacks }, (_, i) => round(i + 1))
     .flat()
     .map((text) => row(text));

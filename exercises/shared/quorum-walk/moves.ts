@@ -48,7 +48,7 @@ export type Move<T extends Task> =
       readonly first: readonly ProcessId[];
       readonly second: readonly ProcessId[];
     }
-  /** Time passes. After that, all clocks may leap ahead, so `ms` has to outlast an operation. */
+  /** Time passes. With `leapMs`, the operation then comes to its end, and all clocks leap ahead. */
   | { readonly does: 'wait'; readonly ms: number; readonly leapMs?: number }
   | { readonly does: 'settle' | 'restart' };
 
@@ -116,8 +116,11 @@ const PLAIN_KEYS = ['x', 'y', 'z'];
 const LEAPS = [1, 2, 8, 9, 98, 999, LARGE.clockMs];
 /** Enough for both halves of an operation in a walk. */
 const LAST_MS = 10;
+const A_YEAR = { does: 'wait', ms: 0, leapMs: 365 * LEAP_MS.days } as const;
+/** In a lossy walk, a year passes after so many operations. Between those, what a client keeps for a moment stays fresh. */
+const OPERATIONS_A_YEAR = 3;
 /** Longer than the time that people give the entries of a cache: a minute of timers, and then a leap of a year. */
-const LONG_SILENCE = { does: 'wait', ms: 70_000, leapMs: 365 * LEAP_MS.days } as const;
+const LONG_SILENCE = { ...A_YEAR, ms: 70_000 };
 
 /** The moves of so many operations. Plain values make a story that's easier to read. */
 export function movesOf<T extends Task>(
@@ -180,6 +183,7 @@ export function movesOf<T extends Task>(
     };
 
     if (nth === silentAt) moves.push(LONG_SILENCE);
+    if (network === 'lossy' && !isPlain && (nth + 1) % OPERATIONS_A_YEAR === 0) moves.push(A_YEAR);
     if (nth === 0 || draw.chance(quiet)) gives();
     moves.push({ does: 'begin', task, value: draw.pick(values) });
     if (isLate) moves.push({ does: 'wait', ms: patienceMs - LAST_MS });

@@ -206,7 +206,9 @@ export class Walker<P extends Process<never>, T extends Task> {
         return this.#finish(move.first, move.second);
       case 'wait':
         this.#wait(move.ms);
-        if (move.leapMs) leap(this.#world, move.leapMs);
+        if (move.leapMs === undefined) return;
+        this.close();
+        leap(this.#world, move.leapMs);
         return this.#wait(0);
       case 'settle':
         return this.#settle();

@@ -39,4 +39,9 @@ export default [
     mistakes: ['prepares a transaction that it has aborted already'],
     because: 'It keeps no record of the abort, so it is in doubt after the late prepare, and asks.',
   },
+  {
+    design: 'shared flush',
+    mistakes: ['flushes later, but answers a repeated prepare at once'],
+    because: 'Every vote waits for a flush, and so does the answer to a copy.',
+  },
 ];

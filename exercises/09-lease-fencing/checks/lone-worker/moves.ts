@@ -205,6 +205,22 @@ export class Walk {
       this.#loseMessages('anna', 'store', { n: LONG_OUTAGE_REQUESTS, ms: COIN_FLIP_MS });
       this.#passTime(LONG_OUTAGE_REQUESTS * answerMs);
     },
+    // The same for a store that can still be read, so that a GET between her retries gets its answer.
+    'long outage of PUTs': () => {
+      const world = this.#world.hold('anna', 'store');
+      const endMs = world.nowMs + 2 * LONG_OUTAGE_REQUESTS * answerMs;
+      for (let lost = 0; lost < LONG_OUTAGE_REQUESTS && world.nowMs < endMs;) {
+        this.#passTime(TICK_MS / 2);
+        for (const { type } of world.held('anna', 'store') as readonly Message[]) {
+          if (type === 'GET') world.deliver('anna', 'store');
+          else {
+            world.lose('anna', 'store');
+            lost++;
+          }
+        }
+      }
+      this.moves['they arrive']();
+    },
     'slow requests': (move: Details) => this.#slowLink('anna', 'store', move),
     'slow answers': (move: Details) => this.#slowLink('store', 'anna', move),
   };

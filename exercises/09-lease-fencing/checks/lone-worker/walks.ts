@@ -104,7 +104,7 @@ const OVERLAPS: readonly Scene[] = [
   [...AT_WORK, 'request is held', 'rival takes over', 'they arrive'],
   [...AT_WORK, 'request is held', 'waits', 'finishes', 'they arrive'],
   [...AT_WORK, 'conflicts for a lease'],
-  [...AT_WORK, 'long outage'],
+  [...AT_WORK, 'long outage of PUTs'],
   [...WAITING, 'long outage'],
   [...WAITING, 'request is held', 'waits', 'rival renews', 'they arrive'],
   [...WAITING, 'puts', 'rival renews'],
