@@ -35,12 +35,13 @@ export async function carryAttempt(exercise: Exercise): Promise<void> {
       `This course has no ${carry.from}, so ${carry.otherwise}.`,
       `npm test ${number}`,
     );
+  const command = `npm run reset ${number} -- --carry`;
   const source = await judgedCarry(carry, earlier, exercise).catch((error: unknown) => {
-    throw error instanceof Refusal
-      ? new UserError(wrap(error.message, width()).join('\n'), `npm test ${error.exercise}`)
-      : error;
+    if (!(error instanceof Refusal)) throw error;
+    const next = error.exercise === undefined ? command : `npm test ${error.exercise}`;
+    throw new UserError(wrap(error.message, width()).join('\n'), next);
   });
-  replaceAttempts([{ exercise, source }], `npm run reset ${number} -- --carry`, ({ kept }) => {
+  replaceAttempts([{ exercise, source }], command, ({ kept }) => {
     workOn(exercise);
     const now = paragraph(`${exercise.folder}/${exercise.file} now ${carry.result}.`);
     print(`\n${now}\n${offerRestore(kept)} Next: npm test ${number}\n`);

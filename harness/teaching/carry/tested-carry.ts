@@ -58,8 +58,7 @@ export async function testedCarry(
   const clash = trial && firstFailure((await judge(carry.from, trial)).outcomes);
   if (clash)
     throw new Refusal(
-      `Your ${cargo} passes in ${from}, but with the given code of ${into}, it would fail ${from}'s guarantee ${describe(clash)}\n\n${WHAT_STAYS_BEHIND} Compare them with yours, and change your ${from} so that it works with both. Or ${otherwise}.`,
-      from,
+      `Your ${cargo} passes in ${from}, but with the given code of ${into}, it would fail ${from}'s guarantee ${describe(clash)}\n\n${WHAT_STAYS_BEHIND} Change your ${from} so that it also works with those, and carry it again. Or ${otherwise}.`,
     );
 
   const redAfter = after.outcomes.filter(isRed);
@@ -92,4 +91,4 @@ function describe(failure: JudgedGuarantee): string {
 }
 
 const WHAT_STAYS_BEHIND =
-  'Only start and steps 1 and 3 to 7 are carried. In 11, persist, becomeLeader, the heartbeats, receive and timeout are given, and so are the fields currentTerm, votedFor, state and log.';
+  "Only your start() and steps 1 and 3 to 7 are carried. The file of 11 has its own persist(), heartbeats and fields, and its own becomeLeader(), which cancels the timer 'election'.";

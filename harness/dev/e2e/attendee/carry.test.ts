@@ -54,7 +54,7 @@ test.each([
       'this.currentTerm += 1;\n    for (let term = this.log[0] ?? 0; term !== 0; ) term--;',
     ),
     stub,
-    /would fail 06's guarantee campaign: .* infinite loop.* Next: npm test 06/,
+    /would fail 06's guarantee campaign: .* infinite loop.* Next: npm run reset 11 -- --carry/,
   ],
   [
     'at odds with the log',

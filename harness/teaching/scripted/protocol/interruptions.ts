@@ -107,5 +107,7 @@ function remarkOn({ evidence }: Broken, { skipped }: Waits): string {
   const broke = evidence?.at.at(-1);
   const before = skipped.filter(({ index }) => index <= (broke?.index ?? Infinity));
   const last = before.findLast(({ id }) => id === broke?.process) ?? before.at(-1);
-  return last ? ` This run went on without waiting for ${last.id}'s timer '${last.timer}'.` : '';
+  return last
+    ? ` Here, the next event came while ${last.id}'s timer '${last.timer}' was still running.`
+    : '';
 }

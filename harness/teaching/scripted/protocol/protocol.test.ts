@@ -254,13 +254,27 @@ test.each([
   expect(play(Batching)).toBeUndefined();
   expect(play(CarelessBatching)).toMatchObject({
     invariant: 'oneVote',
-    sentence: "v voted twice. This run went on without waiting for v's timer 'batch'.",
+    sentence: "v voted twice. Here, the next event came while v's timer 'batch' was still running.",
   });
 });
 
-test('work that is deferred for ever is stuck, and not unsafe', () => {
-  class Postponing extends Batching {
-    override timeout = () => this.setTimer('batch', 20);
-  }
-  expect(drawn(Postponing, 'a asks')).toMatchObject({ how: 'stuck', sentence: 'v never voted.' });
+class Postponing extends Batching {
+  override timeout = () => this.setTimer('batch', 20);
+}
+
+class Slow extends Voter {
+  override receive = () => this.setTimer('batch', 60);
+}
+
+test.each([
+  [
+    Postponing,
+    "In the 50 ms that the tests wait, its timer 'batch' ran out 2 times, and it's running again.",
+  ],
+  [Slow, "It set the timer 'batch' to 60 ms, but the tests only wait for 50 ms."],
+])('work that is deferred for too long is stuck, and its timer is named: %#', (kind, remark) => {
+  expect(drawn(kind, 'a asks')).toMatchObject({
+    how: 'stuck',
+    sentence: `v never voted. ${remark}`,
+  });
 });

@@ -22,6 +22,7 @@ import {
   type Typed,
 } from './history.ts';
 import { Waits } from './interruptions.ts';
+import { remarkOnLateTimer } from './late-timers.ts';
 import { violationOfRule } from './violation-of-rule.ts';
 
 /** A cell that any answer satisfies. */
@@ -216,7 +217,9 @@ export class Run<M extends Typed, S = unknown, C = unknown> extends Simulation {
             other.by === fact.by && other.type === fact.type && owed(other)?.[0] === sentence,
         );
         const at = [...shownBy, ...reasons].map(({ index }) => this.trace.at(index));
-        const error = new BrokenRule(obligation.name, sentence, { trace: this.trace, at }, true);
+        const { trace } = this;
+        const remark = remarkOnLateTimer(trace, fact.index, GRACE_MS, this.#rules.scriptedTimers);
+        const error = new BrokenRule(obligation.name, sentence + remark, { trace, at }, true);
         error.where = debt?.where;
         throw error;
       }
