@@ -2,6 +2,7 @@
 import type { Fact, ProcessId } from '#harness';
 import { leaderOf, voteOf } from '../../shared/election-invariants.ts';
 import { heartbeatIn, messageTermIn, voteIn, winIn } from '../../shared/election/facts.ts';
+import { rulesFromInvariants } from '../../shared/election/invariant-rules.ts';
 import { logEnd } from '../../shared/election/protocol.ts';
 import type { Message } from '../raft-leader-election.ts';
 import { highestSentKey, logKey, type RaftRule, sentBeforeCrashKey, type State } from './state.ts';
@@ -44,26 +45,11 @@ const IDS: Readonly<Record<string, InvariantName>> = {
 export type InvariantName = 'terms' | 'votes' | 'logs' | 'leaders';
 export type RaftRules = Readonly<Record<InvariantName, RaftRule>>;
 
-/** The `invariants` of a `Protocol`. With `only`, they judge just that server, because the others are stub peers. */
-export function rulesOf(invariants: readonly Invariant[], only?: ProcessId): RaftRules {
-  const rules = invariants.map((each) => [IDS[each.name] ?? each.name, ruleOf(each, only)]);
-  return Object.fromEntries(rules);
-}
+const rules = rulesFromInvariants<Message, Action, Past>({ ids: IDS, actionsIn, pastOf });
 
-function ruleOf(invariant: Invariant, only?: ProcessId): RaftRule {
-  return (fact, { state, members }, _next, trace) => {
-    if (only !== undefined && fact.by !== only) return undefined;
-    for (const [action, stamped] of actionsIn(fact)) {
-      const result = invariant(action, pastOf(state, members));
-      if (result === true) continue;
-      if (typeof result === 'string') return [result];
-      // Somebody may have changed the invariant, so that none of our sentences fits. It has failed all the same.
-      const plain = `${invariant.name} failed when ${action.server} ${action.does} in term ${action.term}.`;
-      return (result && result(stamped, { state, members, trace })) || [plain];
-    }
-    return undefined;
-  };
-}
+/** The `invariants` of a `Protocol`. With `only`, they judge just that server, because the others are stub peers. */
+export const rulesOf = (invariants: readonly Invariant[], only?: ProcessId) =>
+  rules.rulesOf(invariants, only) as RaftRules;
 
 /** The actions in a fact, each with its place in the trace. A vote or a heartbeat is a message, too. */
 function* actionsIn(fact: Fact<Message>) {

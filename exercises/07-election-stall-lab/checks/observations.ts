@@ -2,6 +2,7 @@
 import type { Fact, ProcessId } from '#harness';
 import { leaderOf, voteOf } from '../../shared/election-invariants.ts';
 import { heartbeatIn, messageTermIn, voteIn, winIn } from '../../shared/election/facts.ts';
+import { rulesFromInvariants } from '../../shared/election/invariant-rules.ts';
 import type { Message } from '../election-stall-lab.ts';
 import { preVotesFor, type RaftRule, type State, termKnownTo, wasToldToTakeOver } from './state.ts';
 import type { Why } from './why.ts';
@@ -43,27 +44,11 @@ const IDS: Readonly<Record<string, string>> = {
   noNeedlessTerm: 'terms',
 };
 
-/** The `invariants` of a `Protocol`. With `only`, they judge just that server, because the others are stub peers. */
-export function rulesOf(invariants: readonly Invariant[], only?: ProcessId): RaftRules {
-  return Object.fromEntries(
-    invariants.map((each) => [IDS[each.name] ?? each.name, ruleOf(each, only)]),
-  );
-}
-
-export function ruleOf(invariant: Invariant, only?: ProcessId): RaftRule {
-  return (fact, { state, members }, _next, trace) => {
-    if (only !== undefined && fact.by !== only) return undefined;
-    for (const [action, stamped] of actionsIn(fact)) {
-      const result = invariant(action, pastOf(state, members));
-      if (result === true) continue;
-      if (typeof result === 'string') return [result];
-      // Somebody may have changed the invariant, so that none of our sentences fits. It has failed all the same.
-      const plain = `${invariant.name} failed when ${action.server} ${action.does} in term ${action.term}.`;
-      return (result && result(stamped, { state, members, trace })) || [plain];
-    }
-    return undefined;
-  };
-}
+export const { ruleOf, rulesOf } = rulesFromInvariants<Message, Action, Past>({
+  ids: IDS,
+  actionsIn,
+  pastOf,
+});
 
 /** The actions in a fact, each with its place in the trace. */
 function* actionsIn(fact: Fact<Message>) {

@@ -1,20 +1,14 @@
 // The sentences for the test file's assertions. These functions decide nothing: they say what happened, and choose the
 // earlier actions that the diagram marks.
-import type { ProcessId, Trace } from '#harness';
 import * as shared from '../../shared/election-invariants.ts';
 import type { StampedAction } from '../../shared/election/facts.ts';
+import { type ElectionWhy, whyWrongLeader } from '../../shared/election/why.ts';
 import { checkLeaderStays } from './play.ts';
-import { preVotesFor, type RaftRule, type State } from './state.ts';
+import { preVotesFor, type RaftRule } from './state.ts';
 
-/** Words what's wrong with an action. The model checker has no trace until it replays a counterexample. */
-export type Why = (
-  action: StampedAction,
-  run: {
-    readonly state: State;
-    readonly members: readonly ProcessId[];
-    readonly trace: Trace | undefined;
-  },
-) => ReturnType<RaftRule>;
+export type Why = ElectionWhy;
+
+export const { neverWon, tooFewVotes, twoLeaders } = whyWrongLeader;
 
 export function joinedFromNowhere({ by, term }: StampedAction): ReturnType<RaftRule> {
   return [`${by} joined term ${term}, although no server has started that term.`];
@@ -39,18 +33,6 @@ export const tooFewPreVotes: Why = (campaign, { state, members, trace }) => {
 
 export const votedTwice: Why = (vote, { state, trace }) =>
   shared.findDoubleVote(vote, state, trace);
-
-export const neverWon: Why = (heartbeat, { state }) => shared.neverWon(heartbeat, state);
-
-export const tooFewVotes: Why = (win, { state, members, trace }) =>
-  shared.votersFor(win, state).length > members.length / 2
-    ? undefined // Somebody has asked for more than a majority, and this sentence wouldn't fit.
-    : shared.tooFewVotes(win, state, members, trace);
-
-export const twoLeaders: Why = (win, { state }) => {
-  const leader = state[shared.leaderOf(win.term)];
-  return leader && shared.twoLeaders(leader, win);
-};
 
 /** For a run without a lasting leader. `checkLeaderStays` throws a fuller sentence, which names the cause if it can. */
 export function noLastingLeader(run: Parameters<typeof checkLeaderStays>[0]): string {
