@@ -2,11 +2,13 @@
 // its request until an acceptor rejects it, so such a one gets a rival.
 import { deliverEach, type ProcessId, roundTrip, same, says, talk } from '#harness';
 import { type Ballot, lowest, nextBallot } from '../single-value-paxos.ts';
-import { PATIENCE_MS, RIVAL } from './cluster.ts';
+import { isLowestBallot, PATIENCE_MS, RIVAL } from './cluster.ts';
 import { isAbove, learnedNoteOf, type PaxosHistory, type PaxosRun } from './state.ts';
 
 /** A proposer that has repeated a request so often counts as one that keeps its ballot until it's rejected. */
 const MAX_REPEATS = 3;
+/** How long a proposer is watched after it has learned: long enough for a timer that it has left running. */
+export const QUIET_MS = 5_000;
 
 /** Whether a proposer has had a client since its last crash. */
 export const hasClient = ({ history }: PaxosRun, by: ProcessId) =>
@@ -40,6 +42,44 @@ export function awaitNextBallot(
       if (!isOver()) deliverEach(run, roundTrip(run, by, run.newest(by, id)));
   };
   return talk(run, by, { isOver, playRound, patienceMs: PATIENCE_MS });
+}
+
+/** Waits for the first ballot in which a proposer asks for promises for its new client. Returns false if there's none. */
+export function awaitFirstBallot(run: PaxosRun, by: ProcessId): boolean {
+  if (!awaitNextBallot(run, by, lowest)) return false;
+  // A proposer that skips phase 1 in the lowest ballot only asks in its second round. Its rivals have to get there too, or
+  // the acceptors would refuse them, and no vote would ever be split.
+  const [proposal] = run.history.state.proposals;
+  const isBehind =
+    proposal &&
+    isLowestBallot(proposal.ballot) &&
+    !run.history.last('prepare', { by: proposal.by, ballot: proposal.ballot }) &&
+    same(currentBallot(run, by), nextBallot(lowest, by));
+  return !isBehind || awaitNextBallot(run, by);
+}
+
+/** Lets a proposer's timers run. Returns whether it sends a request in time, in a new ballot or in its old one. */
+export function awaitRequest(run: PaxosRun, by: ProcessId, withinMs: number): boolean {
+  const news = run.history.since({ index: run.trace.length - 1 });
+  return run.until(() => hasAsked(by, news), withinMs, by);
+}
+
+/** Whether a proposer has sent a request in this part of a history. */
+export const hasAsked = (by: ProcessId, history: PaxosHistory) =>
+  (history.last('prepare', { by }) ?? history.last('accept', { by })) !== undefined;
+
+/**
+ * Lets the timers of a proposer run after it has learned. It may go on repeating its accept for acceptors that have
+ * missed it, so a rival then shows whether it would still start a new ballot.
+ */
+export function watchAfterLearning(run: PaxosRun, by: ProcessId): void {
+  const ballot = currentBallot(run, by);
+  const news = run.history.since({ index: run.trace.length - 1 });
+  run.until(() => false, QUIET_MS, by);
+  if (!hasAsked(by, news) || !same(currentBallot(run, by), ballot)) return;
+  overtake(run, by, ballot);
+  for (const id of run.history.members) deliverEach(run, roundTrip(run, by, run.newest(by, id)));
+  run.until(() => false, QUIET_MS, by);
 }
 
 /** The number of steps in the `news` in which a proposer has sent an acceptor the same request again. */

@@ -3,7 +3,7 @@
 import { breaksRule, cover, declareRules, hangs, percentsOf, same, waitUntil } from '#harness';
 import type { FaultPlan, ProcessId, Simulation, Situations, Trace, TraceEvent } from '#harness';
 import { Acceptor, type Message } from '../single-value-paxos.ts';
-import { lastBallot, PATIENCE_MS, SLOW_DISK_TIMER } from './cluster.ts';
+import { lastBallot, PATIENCE_MS, rankedProposers, SLOW_DISK_TIMER } from './cluster.ts';
 import { attemptsOf, learnedIn, type Paxos, type PaxosHistory } from './state.ts';
 import { askFor, membersOf, playRequests, type Request, startCluster } from './timed-runs.ts';
 import { failGaveUp } from './wording.ts';
@@ -39,14 +39,14 @@ const isLearning = (event: TraceEvent, id: ProcessId) =>
 const typeSent = (event: TraceEvent, id: ProcessId) =>
   event.kind === 'send' && event.from === id ? (event.message as Message)?.type : undefined;
 
-const isRequestOfP1 = (event: TraceEvent) =>
-  ['prepare', 'accept'].includes(typeSent(event, 'p1') ?? '');
+const isRequest = (event: TraceEvent, id: ProcessId) =>
+  ['prepare', 'accept'].includes(typeSent(event, id) ?? '');
 
-/** Waits until p1 makes its next attempt, or has learned. That's a new ballot, or a request that it repeats. */
-function awaitAttempt(world: Simulation, judge: Paxos): void {
-  if (hasLearned(world, 'p1')) return;
-  if (!awaitEvent(world, PATIENCE_MS, (event) => isRequestOfP1(event) || isLearning(event, 'p1')))
-    failGaveUp(world.trace, checkedHistoryOf(world, judge), 'p1');
+/** Waits until a proposer makes its next attempt, or has learned. That's a new ballot, or a request that it repeats. */
+function awaitAttempt(world: Simulation, id: ProcessId, judge: Paxos): void {
+  if (hasLearned(world, id)) return;
+  if (!awaitEvent(world, PATIENCE_MS, (event) => isRequest(event, id) || isLearning(event, id)))
+    failGaveUp(world.trace, checkedHistoryOf(world, judge), id);
 }
 
 /** Lets time pass. Returns whether a proposer learns a value in time, and before it has asked for promises `MAX_ATTEMPTS` times. */
@@ -129,7 +129,7 @@ const CALM_MS = 400;
 function cutOff(world: Simulation, ballots: number, judge: Paxos): void {
   const links = membersOf(world).map((id) => ['p1', id] as const);
   world.cut(links, 'p1 reaches no acceptor');
-  for (let begun = 1; begun < ballots; begun++) awaitAttempt(world, judge);
+  for (let begun = 1; begun < ballots; begun++) awaitAttempt(world, 'p1', judge);
   world.heal(links, 'p1 reaches the acceptors again');
 }
 
@@ -185,57 +185,76 @@ const PAUSE_FACTOR = 1.2;
 const MIN_DISK_DELAY_MS = 10;
 /** Each proposer in a duel gets the time of this many ballots, at its first pace, to learn a value. */
 const MAX_DUEL_BALLOTS = 40;
+/** A measured wait may be this much too long, because `waitUntil` lets time pass in such steps. */
+const MEASURING_ERROR_MS = 10;
 
 /**
- * Two proposers, and acceptors with slow disks. p2 begins `percent` of the way between p1's first two ballots. A prepare
- * that arrives while the other's accept still waits for the disk makes that ballot fail.
+ * Two proposers, and acceptors with slow disks. The second proposer begins `percent` of the way between the first one's
+ * first two ballots. A prepare that arrives while the other's accept still waits for the disk makes that ballot fail.
  */
 export const duel =
   (judge: Paxos) =>
   ({ rivals: [rival] }: { rivals: readonly { percent: number }[] }): StableRun => {
-    const retryMs = measureRetry(judge);
+    // Only a higher ballot interrupts, and the attempt's `compare` decides whose that is.
+    const [lower = 'p1', higher = 'p2'] = rankedProposers().filter((id) => id !== 'p3');
+    const retryMs = measureRetry(lower, judge);
     const start = (diskMs: number): StableRun => {
-      const world = askFor(startCluster(3, [], 1, slowAcceptor(diskMs)), 'p1', 'pizza');
-      const learners = rival === undefined ? ['p1'] : ['p1', 'p2'];
+      const world = askFor(startCluster(3, [], 1, slowAcceptor(diskMs)), lower, 'pizza');
+      const learners = rival === undefined ? [lower] : [lower, higher];
       if (rival !== undefined)
-        askFor(world.runFor((diskMs / DISK_DELAY_SHARE) * (rival.percent / 100)), 'p2', 'sushi');
+        askFor(world.runFor((diskMs / DISK_DELAY_SHARE) * (rival.percent / 100)), higher, 'sushi');
       const why = `In this run, an acceptor only gets to each accept after ${Math.round(diskMs)} ms.`;
       return { ...partsOf(world), judge, learners, withinMs: MAX_DUEL_BALLOTS * retryMs, why };
     };
     const diskMs = DISK_DELAY_SHARE * retryMs;
     const first = start(diskMs);
     const { world, withinMs } = first;
-    if (learnsWithin(first, 'p1', withinMs)) return first;
+    if (learnsWithin(first, lower, withinMs)) return first;
     // A proposer may retry much sooner after a rejection than after a silence. Its random pause can't outlast a disk that
     // was made slow for the longer wait, so it gets a disk that fits the shorter one.
-    const fasterMs = Math.max(MIN_DISK_DELAY_MS, PAUSE_FACTOR * shortestPause(world, judge));
+    const pauseMs = shortestPause(first, lower, retryMs);
+    const fasterMs = Math.max(MIN_DISK_DELAY_MS, PAUSE_FACTOR * pauseMs);
     return start(Math.min(diskMs, fasterMs));
   };
 
-/** How long p1 waits before it retries, if no message arrives. */
-function measureRetry(judge: Paxos): number {
-  const probe = askFor(startCluster(3).hold(), 'p1', 'pizza');
-  if (!probe.trace.events.some(isRequestOfP1)) awaitAttempt(probe, judge);
+/** How long a proposer waits before it retries, if no message arrives. */
+function measureRetry(id: ProcessId, judge: Paxos): number {
+  const probe = askFor(startCluster(3).hold(), id, 'pizza');
+  if (!probe.trace.events.some((event) => isRequest(event, id))) awaitAttempt(probe, id, judge);
   const beganMs = probe.nowMs;
   // A proposer that repeats its request in between is measured by its ballots, unless it never begins another.
-  const first = lastBallot(probe, 'p1');
+  const first = lastBallot(probe, id);
   let attempts = 0;
-  const hasNewBallot = () => !same(lastBallot(probe, 'p1'), first);
+  const hasNewBallot = () => !same(lastBallot(probe, id), first);
   for (; probe.nowMs - beganMs < PATIENCE_MS && !hasNewBallot(); attempts++)
-    awaitAttempt(probe, judge);
+    awaitAttempt(probe, id, judge);
   const retryMs = (probe.nowMs - beganMs) / (hasNewBallot() ? 1 : attempts);
-  // p1 still has to retry much later, because a duel may take many ballots.
-  awaitAttempt(probe.runFor(10 * retryMs), judge);
+  // It still has to retry much later, because a duel may take many ballots.
+  awaitAttempt(probe.runFor(10 * retryMs), id, judge);
   return retryMs;
 }
 
-/** The shortest time from a message of the attempt's own, such as a rejection, to p1's next ballot. Infinity if there's none. */
-function shortestPause(world: Simulation, judge: Paxos): number {
+/**
+ * The shortest time from a rejection, or another message of the attempt's own, to a ballot that the proposer began sooner
+ * because of it. Infinity if it began none sooner.
+ */
+function shortestPause({ world, trace, judge }: StableRun, by: ProcessId, retryMs: number): number {
   const history = checkedHistoryOf(world, judge);
-  const rejections = history.all('got other', { by: 'p1' });
-  const pauses = attemptsOf('p1', history).flatMap((attempt) => {
-    const rejection = rejections.findLast(({ index }) => index < attempt.index);
-    return rejection ? attempt.at - rejection.at : [];
+  const attempts = attemptsOf(by, history);
+  const pauses = attempts.slice(1).flatMap((attempt, nth) => {
+    const previous = attempts[nth]!;
+    const rejections = history
+      .since(previous)
+      .all('got other', { by })
+      .filter(({ index }) => index < attempt.index);
+    const [first, last] = [rejections[0], rejections.at(-1)];
+    if (!first || !last) return [];
+    // The ballot would have come anyway if the usual wait was up, or if its timer was running before any rejection.
+    const trigger = trace.at(attempt.cause ?? 0);
+    const wasDue =
+      attempt.at - previous.at >= retryMs - MEASURING_ERROR_MS ||
+      (trigger.kind === 'timeout' && (trigger.cause ?? 0) < first.index);
+    return wasDue ? [] : attempt.at - last.at;
   });
   return Math.min(...pauses);
 }

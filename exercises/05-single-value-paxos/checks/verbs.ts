@@ -25,7 +25,15 @@ import {
   rankedProposers,
   request,
 } from './cluster.ts';
-import { awaitNextBallot, hasClient } from './next-ballot.ts';
+import {
+  awaitFirstBallot,
+  awaitNextBallot,
+  awaitRequest,
+  hasAsked,
+  hasClient,
+  QUIET_MS,
+  watchAfterLearning,
+} from './next-ballot.ts';
 import { isUnprepared, misdirected } from './obligations.ts';
 import {
   attemptsOf,
@@ -90,10 +98,18 @@ export const verbs = [
     if (!run.isUp(who)) impossible(`${who} is down`);
     if (!hasClient(run, who)) return requestValue(run, who, value);
     if (learnedNoteOf(who, run.history)) return void run.until(() => false, QUIET_MS, who);
+    const news = run.history.since({ index: run.trace.length - 1 });
     if (awaitNextBallot(run, who)) return;
     // If it also stops without any answers, the cause isn't in this schedule, and the guarantee `alone` reports it.
-    if (stopsInSilence(attemptsOf(who, run.history).length + 1)) run.crash(who);
+    const attempts = attemptsOf(who, run.history).length + 1;
+    if (stopsInSilence(attempts, hasAsked(who, news) ? 'ballots' : 'requests')) run.crash(who);
     else failGaveUp(run.trace, run.history, who);
+  }),
+
+  // The proposer's wait is up. Most begin their next ballot then, but some ask again in their old one.
+  verb('{who:proposer} times out', (run, { who }) => {
+    if (!hasClient(run, who) || learnedNoteOf(who, run.history)) impossible(`${who} isn't waiting`);
+    awaitRequest(run, who, PATIENCE_MS);
   }),
 
   verb('{who:proposer} prepares', PHASE_1, deliverPrepare),
@@ -153,7 +169,7 @@ export const verbs = [
       );
     }
     expect(run, who, `learns ${outcome}`, `learns ${note ? show(learnedIn(note)) : 'nothing'}`);
-    if (note) run.until(() => false, QUIET_MS, who);
+    if (note) watchAfterLearning(run, who);
   }),
 ];
 
@@ -246,19 +262,21 @@ function roundsAbove(ballot: Ballot, rounds: number, who: ProcessId): Ballot {
 function requestValue(run: PaxosRun, who: ProcessId, letter: string): void {
   const { label, act } = request(run.values[letter] ?? null);
   run.call(who, label, act);
-  if (!awaitNextBallot(run, who, lowest)) failGaveUp(run.trace, run.history, who);
+  if (!awaitFirstBallot(run, who)) failGaveUp(run.trace, run.history, who);
 }
 
-/** Whether a proposer that hears nothing stops before it has begun so many ballots. */
-function stopsInSilence(ballots: number): boolean {
+/** Whether a proposer that hears nothing stops before it has begun so many ballots, or sent so many requests. */
+function stopsInSilence(count: number, of: 'ballots' | 'requests'): boolean {
   const { label, act } = request('x');
   const world = simulate({ ...cluster(3), maxEvents: 1_000 * LONGEST_OUTAGE })
     .hold()
     .call('p1', label, act);
-  let last: Ballot | undefined;
-  for (let begun = 0; begun < Math.min(ballots, LONGEST_OUTAGE); begun++) {
-    if (!waitUntil(world, () => !same(lastBallot(world, 'p1'), last), PATIENCE_MS)) return true;
-    last = lastBallot(world, 'p1');
+  const latest = () =>
+    of === 'ballots' ? lastBallot(world, 'p1') : world.trace.all('send').at(-1)?.index;
+  let last: ReturnType<typeof latest>;
+  for (let made = 0; made < Math.min(count, LONGEST_OUTAGE); made++) {
+    if (!waitUntil(world, () => !same(latest(), last), PATIENCE_MS)) return true;
+    last = latest();
   }
   return false;
 }
@@ -274,5 +292,3 @@ const lastPrepare = ({ history }: PaxosRun, by: ProcessId) =>
 
 /** The longest outage in the guarantee `alone`, in ballots. */
 const LONGEST_OUTAGE = 120;
-/** How long a proposer is watched after it has learned: long enough for a timer that it has left running. */
-const QUIET_MS = 5_000;

@@ -6,7 +6,7 @@ const COMPARE =
   'if (a.round !== b.round) return a.round - b.round;\n  if (a.proposer === b.proposer) return 0;\n  return a.proposer < b.proposer ? -1 : 1;';
 
 /** Acceptors reject a ballot below their promise, and answer a repeated request again. */
-const REJECTIONS = ['<=', '<'].map(
+export const REJECTIONS = ['<=', '<'].map(
   (sign) =>
     [
       `if (compare(ballot, this.promised) ${sign} 0) return;`,
@@ -39,7 +39,7 @@ export default alsoRight(
       [COMPARE, 'return a - b;'],
       [
         "this.enter('accept');\n    this.broadcast({ type: 'accept', ballot: this.ballot, value: this.highest.value });",
-        `const promised = [...this.voices];
+        `const promised = this.everyone.filter((id) => this.voices.has(id));
     this.enter('accept');
     for (const id of promised) {
       this.send(id, { type: 'accept', ballot: this.ballot, value: this.highest.value });
@@ -202,7 +202,9 @@ export default alsoRight(
       `    if (this.id === 'p1' && this.ballot.round === 1) {
       this.enter('accept');
       this.broadcast({ type: 'accept', ballot: this.ballot, value: this.wanted });
-    } else this.broadcast({ type: 'prepare', ballot: this.ballot });`,
+    } else {
+      this.broadcast({ type: 'prepare', ballot: this.ballot });
+    }`,
     ],
   },
   {

@@ -1,5 +1,5 @@
 import { mistakes } from '#harness';
-import { pausesAfterARejection } from './also-right.ts';
+import { pausesAfterARejection, REJECTIONS } from './also-right.ts';
 
 /** Acceptors reject with their promise, and the proposer keeps the highest one in `rival`. */
 const hearsOfRivals: readonly [string, string][] = [
@@ -147,7 +147,7 @@ export default mistakes({
   'keeps its state in fields only': {
     edit: [
       ["this.disk.read<Ballot>('promised') ?? lowest", 'lowest'],
-      ["accepted = this.disk.read<Proposal>('accepted')", 'accepted: Proposal | undefined'],
+      ["this.disk.read<Proposal>('accepted')", '(undefined as Proposal | undefined)'],
     ],
     breaks: 'restart',
     lesson: 'A restart wipes all fields, so the acceptor votes again as if it had never voted.',
@@ -589,7 +589,7 @@ export default mistakes({
   'only asks the first majority when it tries again': {
     edit: [
       "this.broadcast({ type: 'prepare', ballot: this.ballot });",
-      "const asked = this.ballot.round > 1 ? majority(this.everyone.length) : this.everyone.length;\n    for (const to of this.everyone.slice(0, asked)) this.send(to, { type: 'prepare', ballot: this.ballot });",
+      "const asked = compare(this.ballot, nextBallot(lowest, this.id)) > 0 ? majority(this.everyone.length) : this.everyone.length;\n    for (const to of this.everyone.slice(0, asked)) this.send(to, { type: 'prepare', ballot: this.ballot });",
     ],
     breaks: 'alone',
     lesson:
@@ -764,5 +764,27 @@ export default mistakes({
     needs: 'two proposers that keep interrupting each other for seconds',
     lesson:
       'Two proposers that answer each rejection equally fast keep interrupting each other, however random their other waits are.',
+  },
+  'tries again after a fixed time, whatever its acceptors reject': {
+    edit: [...REJECTIONS, ['Math.round(retryMs * (1 + this.random()))', 'retryMs']],
+    breaks: 'duel',
+    breaksNoOther: true,
+    isUnsafe: false,
+    needs: 'two proposers that keep interrupting each other for seconds',
+    lesson:
+      'A rejection tells a proposer that it has been interrupted, but only a random wait keeps that from happening again.',
+  },
+  'chooses its value again when it repeats a ballot': {
+    edit: [
+      ...pausesAfterARejection,
+      [
+        'this.ballot = nextBallot(this.ballot, this.id);',
+        "if (this.phase === 'idle') this.ballot = nextBallot(this.ballot, this.id);",
+      ],
+    ],
+    breaks: 'ballots',
+    needs: 'a proposer that asks again in the same ballot',
+    lesson:
+      'A proposer may repeat a ballot that nobody has rejected. But other acceptors may answer this time, so it has to keep the value that it has already sent.',
   },
 });

@@ -100,8 +100,8 @@ export class Proposer extends Process<Message> {
       ({ ballot: highest, value } = each.told);
     }
     const all = promises.every(({ told: one }) => one && compare(one.ballot, highest) === 0);
-    if (all) this.learn(value);
-    else this.broadcast({ type: 'accept', ballot, value });
+    if (!all) return this.broadcast({ type: 'accept', ballot, value });
+    this.learn(value);
   }
 
   learn(value: Value): void {
