@@ -18,7 +18,7 @@ gradedBy({
   'majority-leads': {
     explains: ['oneLeader', 'onlyLeadersWrite', 'asksEveryReplica', 'leadsAtOnce'],
   },
-  'steps-down': { explains: ['stepsDown', 'leaderWrites', 'leadsAtOnce'] },
+  'steps-down': { explains: ['stepsDown', 'leaderWrites', 'leadsAtOnce'], judges: ['stepsDown'] },
   'jumps-ahead': { invariants: ['generationsRise'], explains: ['jumpsAhead'] },
 
   'one-coordinator': { invariants: ['oneLeader'], restsOn: ['survives-a-crash'], covers },

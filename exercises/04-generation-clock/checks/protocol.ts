@@ -1,5 +1,5 @@
 // Puts the cluster, the invariants and the verbs together: a protocol for whole clusters, and one for each side alone.
-import { Protocol, rowOf, type Schedule } from '#harness';
+import { optional, Protocol, rowOf, type Schedule } from '#harness';
 import { cluster, messages, replicas, withRivals } from './cluster.ts';
 import { ofCoordinators, ofReplicas, oneLeader } from './invariants.ts';
 import {
@@ -40,7 +40,8 @@ export const coordinator = new Protocol({
   ...common,
   cluster: (size) => cluster(size, ['east'], replicas),
   invariants: { ...ofCoordinators, oneLeader },
-  rules: [stepsDown, jumpsAhead],
+  // Replicas reject the values of a leader that doesn't step down, so that rule is no matter of safety.
+  rules: [optional(stepsDown), jumpsAhead],
   obligations: coordinatorGoesOn,
 });
 

@@ -363,6 +363,8 @@ export default mistakes({
   'never steps down': {
     edit: [`if (promised > this.generation) this.state = 'idle';`, ''],
     breaks: 'steps-down',
+    breaksNoOther: true,
+    isUnsafe: false,
     lesson:
       'A replica told it that its time is over. The others will soon reject its values, too, and its clients wait for nothing.',
   },
