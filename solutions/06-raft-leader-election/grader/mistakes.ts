@@ -94,9 +94,9 @@ export default mistakes({
   },
   'restarts its timer for requests that it refuses': {
     edit: [
-      'if (voteGranted) {',
+      'const voteGranted = request',
       `if (request.term === this.currentTerm && this.state !== 'leader') this.resetElectionTimer();
-    if (voteGranted) {`,
+    const voteGranted = request`,
     ],
     breaks: 'patience',
     lesson:
