@@ -11,6 +11,7 @@ declareRules({ optional: OPTIONAL_RULES });
 // observations.ts has the ids of the test file's invariants.
 gradedBy({
   'leader-alive': { judges: ['expiring'] },
+  transfer: { judges: ['transferring'] },
   'ask-first': { explains: ['terms'] },
   'would-vote': { explains: ['terms'] },
   'pre-majority': { explains: ['terms'] },

@@ -59,15 +59,19 @@ const withAnyTimeouts = (settings: Settings): readonly Settings[] =>
 const STICKINESS = withAnyTimeouts(only('stickiness'));
 const PRE_VOTE = withAnyTimeouts(only('preVote'));
 
-/** How soon a server gives up on a silent leader. The walks only judge that in a guarantee which `judges` it. */
-export const OPTIONAL_RULES = ['expiring'] as const;
+/**
+ * How soon a server gives up on a silent leader, and that it hears its leader's successor. The walks only judge these
+ * rules in a guarantee which `judges` them.
+ */
+export const OPTIONAL_RULES = ['expiring', 'transferring'] as const;
 
 /** The optional rules that count in a walk. Default: those of the running guarantee. */
 type Judges = MonitorSetting['judges'];
 
 const monitorWith = (judges: Judges) => ({
   duties: ELECTION_OBLIGATIONS,
-  optional: OPTIONAL_RULES,
+  // Only this exercise's monitor knows 'transferring', and asks for that rule itself.
+  optional: ['expiring'] as const,
   judges,
 });
 

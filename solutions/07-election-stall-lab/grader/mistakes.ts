@@ -33,6 +33,8 @@ export default mistakes({
   "ignores the leader's successor": {
     edit: ['return !isTransfer && this.isLeaderAlive();', 'return this.isLeaderAlive();'],
     breaks: 'transfer',
+    breaksNoOther: true,
+    isUnsafe: false,
     lesson:
       "Everybody has just heard the leader that wants to hand over. Without the exception, it can't hand over to anybody.",
   },

@@ -41,7 +41,7 @@ export class Monitor extends ElectionMonitor {
     const { peers, trace } = this;
     const scope = { server: this, peers, trace, report: this.breaks.bind(this) };
     this.#settings = settings;
-    this.#voter = new VoterRules(scope, settings, this.judges('expiring'));
+    this.#voter = new VoterRules(scope, settings, this.judges('expiring'), observed.judges);
     this.#preCandidate = new PreCandidateRules(scope);
     this.#leader = new LeaderRules(scope);
     this.#quorum = new CheckQuorumRules(scope, this.answerAt);

@@ -1,5 +1,7 @@
 // The monitor's rules for a voter: when stickiness makes it ignore a request for a vote, and how it answers a PreVote.
 // `report` takes the name of the broken rule, a sentence that follows the server's name, and the events that show it.
+import { isJudged } from '#harness';
+import type { MonitorSetting } from '../../../shared/election/monitor.ts';
 import { type ElectionPost as Post, senderTerm } from '../../../shared/election/protocol.ts';
 import { type ElectionRuleScope, ElectionRules } from '../../../shared/election/rules.ts';
 import type { Settings } from '../../election-stall-lab.ts';
@@ -10,9 +12,16 @@ const USUAL_MIN_TIMEOUT_MS = 150;
 export class VoterRules extends ElectionRules {
   readonly #settings: Settings;
   readonly #judgesExpiry: boolean;
+  readonly #judges: MonitorSetting['judges'];
 
-  constructor(scope: ElectionRuleScope, settings: Settings, judgesExpiry: boolean) {
+  constructor(
+    scope: ElectionRuleScope,
+    settings: Settings,
+    judgesExpiry: boolean,
+    judges?: MonitorSetting['judges'],
+  ) {
     super(scope);
+    this.#judges = judges;
     this.#judgesExpiry = judgesExpiry;
     this.#settings = settings;
   }
@@ -50,7 +59,9 @@ export class VoterRules extends ElectionRules {
     const matters = senderTerm(message) > this.server.term || reply?.message.voteGranted;
     if (reply && matters && isSticky && leader.is === 'alive')
       this.report('granting', `answered ${request}, although ${leader.why}.`, reply);
-    if (!reply && isSticky && leader.is !== 'gone') return false;
+    // A server that also ignores the leader's successor only spoils the transfer, so that rule is optional.
+    const staysLoyal = !reply && this.#settings.stickiness && leader.is !== 'gone';
+    if (staysLoyal && (isSticky || !isJudged('transferring', this.#judges))) return false;
     const why = message.isTransfer ? `the leader itself had told ${from} to take over` : leader.why;
     if (!reply && matters) this.report('granting', `ignored ${request}, although ${why}.`, got);
     return true;

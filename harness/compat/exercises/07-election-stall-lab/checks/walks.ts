@@ -9,10 +9,10 @@ export {
   withAnswers,
   withoutAnswers,
   withQuestions,
-  withSuccessors,
 } from '../../../../../exercises/07-election-stall-lab/checks/random-walks.ts';
 
 export const withCandidates = () => today.withCandidates(today.OPTIONAL_RULES);
+export const withSuccessors = () => today.withSuccessors(['transferring']);
 
 export const anyMoves = listOfMoves(50, [
   ...today.ANYTHING,
