@@ -3,12 +3,15 @@
 // designs in which a proposer hears more than promises. In a fact, `by` is the process that acts, and `peer` the other end
 // of its message. 'accept' is a message that it sent, and 'got promise' one that it received.
 import { list } from '#harness';
+import type { Proposal } from '../single-value-paxos.ts';
 import { request } from './cluster.ts';
 import {
   highest,
   isAbove,
+  isMajority,
   learnedIn,
   type PaxosRule,
+  peersOf,
   reportIn,
   votesKnownTo,
   winning,
@@ -32,14 +35,20 @@ export const ofKnowledge = {
   picksHighestReport(proposal, history, next) {
     if (proposal.type !== 'accept' || next === history.state) return;
     const { by, ballot, value } = proposal;
-    const top = highest(
-      history.all('got promise', { by, ballot }).flatMap((each) => reportIn(each) ?? []),
-    );
-    if (top ? top.value === value : history.last('call', { by, label: request(value).label }))
+    const promises = history.all('got promise', { by, ballot });
+    const topOf = (some: typeof promises) => highest(some.flatMap((each) => reportIn(each) ?? []));
+    const follows = (top: Proposal | undefined) => {
+      if (top ? top.value === value : history.last('call', { by, label: request(value).label }))
+        return true;
+      const known = [...votesKnownTo(by, history), ...history.all('accept', { by })];
+      return known.some((each) => each.value === value && !(top && isAbove(top, each)));
+    };
+    if (follows(topOf(promises))) return;
+    // A proposer that leaves its accept to a timer may have picked the value before the last promises arrived.
+    const earlier = promises.map((_, count) => promises.slice(0, count));
+    if (earlier.some((some) => isMajority(peersOf(some).length, history) && follows(topOf(some))))
       return;
-    const known = [...votesKnownTo(by, history), ...history.all('accept', { by })];
-    if (known.some((each) => each.value === value && !(top && isAbove(top, each)))) return;
-    return ignoredReport(proposal, top, history);
+    return ignoredReport(proposal, topOf(promises), history);
   },
 
   /** A proposer only learns a value if it has heard of a majority of votes in one ballot. */

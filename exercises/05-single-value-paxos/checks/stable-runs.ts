@@ -3,7 +3,7 @@
 import { breaksRule, cover, declareRules, hangs, percentsOf, same, waitUntil } from '#harness';
 import type { FaultPlan, ProcessId, Simulation, Situations, Trace, TraceEvent } from '#harness';
 import { Acceptor, type Message } from '../single-value-paxos.ts';
-import { lastBallot, PATIENCE_MS, rankedProposers, SLOW_DISK_TIMER } from './cluster.ts';
+import { lastBallot, LUNCHES, PATIENCE_MS, rankedProposers, SLOW_DISK_TIMER } from './cluster.ts';
 import { attemptsOf, learnedIn, type Paxos, type PaxosHistory } from './state.ts';
 import { askFor, membersOf, playRequests, type Request, startCluster } from './timed-runs.ts';
 import { failGaveUp } from './wording.ts';
@@ -187,6 +187,12 @@ const MIN_DISK_DELAY_MS = 10;
 const MAX_DUEL_BALLOTS = 40;
 /** A measured wait may be this much too long, because `waitUntil` lets time pass in such steps. */
 const MEASURING_ERROR_MS = 10;
+/** The ballots of an outage before a duel. A wait that doubles from 100 ms has reached ten seconds well before that. */
+const OUTAGE_BALLOTS = 12;
+/** So many equal waits in a row are no coincidence. */
+const SAME_WAITS = 4;
+/** A proposer with more events in those ballots keeps a timer ticking, and a duel at its longest wait would have too many. */
+const MAX_PROBE_EVENTS = 500;
 
 /**
  * Two proposers, and acceptors with slow disks. The second proposer begins `percent` of the way between the first one's
@@ -197,28 +203,93 @@ export const duel =
   ({ rivals: [rival] }: { rivals: readonly { percent: number }[] }): StableRun => {
     // Only a higher ballot interrupts, and the attempt's `compare` decides whose that is.
     const [lower = 'p1', higher = 'p2'] = rankedProposers().filter((id) => id !== 'p3');
-    const retryMs = measureRetry(lower, judge);
-    const start = (diskMs: number): StableRun => {
-      const world = askFor(startCluster(3, [], 1, slowAcceptor(diskMs)), lower, 'pizza');
-      const learners = rival === undefined ? [lower] : [lower, higher];
-      if (rival !== undefined)
-        askFor(world.runFor((diskMs / DISK_DELAY_SHARE) * (rival.percent / 100)), higher, 'sushi');
-      const why = `In this run, an acceptor only gets to each accept after ${Math.round(diskMs)} ms.`;
-      return { ...partsOf(world), judge, learners, withinMs: MAX_DUEL_BALLOTS * retryMs, why };
-    };
-    const diskMs = DISK_DELAY_SHARE * retryMs;
-    const first = start(diskMs);
-    const { world, withinMs } = first;
-    if (learnsWithin(first, lower, withinMs)) return first;
-    // A proposer may retry much sooner after a rejection than after a silence. Its random pause can't outlast a disk that
-    // was made slow for the longer wait, so it gets a disk that fits the shorter one.
-    const pauseMs = shortestPause(first, lower, retryMs);
-    const fasterMs = Math.max(MIN_DISK_DELAY_MS, PAUSE_FACTOR * pauseMs);
-    return start(Math.min(diskMs, fasterMs));
+    const rivalry = { judge, lower, higher, percent: rival?.percent };
+    const { probe, retryMs } = measureRetry(lower, judge);
+    const fresh = playDuel({ ...rivalry, retryMs, isAfterOutage: false });
+    // A growing wait gets out of any livelock at first. But if it loses its randomness at its limit, it won't after an outage.
+    const limitMs = measureFixedLimit(probe, lower, judge) ?? 0;
+    if (limitMs <= retryMs) return fresh;
+    if (!fresh.learners.every((id) => learnsWithin(fresh, id, fresh.withinMs))) return fresh;
+    const late = { ...rivalry, retryMs: limitMs, isAfterOutage: true };
+    // A proposer may shorten its wait as soon as it gets an answer. Then such a slow disk is too much even without a rival.
+    const alone = playDuel({ ...late, percent: undefined });
+    return hasLearned(alone.world, lower) ? playDuel(late) : fresh;
   };
 
-/** How long a proposer waits before it retries, if no message arrives. */
-function measureRetry(id: ProcessId, judge: Paxos): number {
+interface Duel {
+  readonly judge: Paxos;
+  readonly lower: ProcessId;
+  readonly higher: ProcessId;
+  /** When the proposer with the higher ballots begins. Undefined if it stays away. */
+  readonly percent: number | undefined;
+  /** How long the other one waits before it retries. */
+  readonly retryMs: number;
+  readonly isAfterOutage: boolean;
+}
+
+/** Begins a duel, on a disk that's as slow as it may be for these proposers. */
+function playDuel({ judge, lower, higher, percent, retryMs, isAfterOutage }: Duel): StableRun {
+  const learners = percent === undefined ? [lower] : [lower, higher];
+  const withinMs = MAX_DUEL_BALLOTS * retryMs;
+  const play = (diskMs: number): StableRun => {
+    const world = startCluster(3, [], 1, slowAcceptor(diskMs));
+    if (isAfterOutage) pauseAfterOutage(world, learners, judge);
+    const begin = (id: ProcessId) =>
+      isAfterOutage ? world.resume(id) : askFor(world, id, wishOf(id, learners));
+    begin(lower);
+    if (percent !== undefined) {
+      world.runFor((diskMs / DISK_DELAY_SHARE) * (percent / 100));
+      begin(higher);
+    }
+    const when = isAfterOutage ? 'After an outage, their waits are always the same. ' : '';
+    const why = `${when}In this run, an acceptor only gets to each accept after ${Math.round(diskMs)} ms.`;
+    return { ...partsOf(world), judge, learners, withinMs, why };
+  };
+  const diskMs = DISK_DELAY_SHARE * retryMs;
+  const first = play(diskMs);
+  if (learnsWithin(first, lower, withinMs)) return first;
+  // A proposer may retry much sooner after a rejection than after a silence. Its random pause can't outlast a disk that
+  // was made slow for the longer wait, so it gets a disk that fits the shorter one.
+  const fasterMs = Math.max(MIN_DISK_DELAY_MS, PAUSE_FACTOR * shortestPause(first, lower, retryMs));
+  return play(Math.min(diskMs, fasterMs));
+}
+
+const wishOf = (id: ProcessId, learners: readonly ProcessId[]) => LUNCHES[learners.indexOf(id)]!;
+
+/** Each proposer makes `OUTAGE_BALLOTS` attempts in vain, and is paused. When it's resumed, it begins its next ballot. */
+function pauseAfterOutage(world: Simulation, ids: readonly ProcessId[], judge: Paxos): void {
+  const links = ids.flatMap((id) => membersOf(world).map((member) => [id, member] as const));
+  world.cut(links, 'no proposer reaches an acceptor');
+  for (const id of ids) {
+    askFor(world, id, wishOf(id, ids));
+    for (let begun = 1; begun < OUTAGE_BALLOTS; begun++) awaitAttempt(world, id, judge);
+    world.pause(id);
+  }
+  world.runFor(PATIENCE_MS).heal(links, 'the proposers reach the acceptors again');
+}
+
+/** Lets a probe go on. Returns the proposer's wait if that has become the same for each ballot, and otherwise undefined. */
+function measureFixedLimit(probe: Simulation, id: ProcessId, judge: Paxos): number | undefined {
+  const startTimes = () =>
+    probe.trace
+      .all('send')
+      .filter((sent) => sent.to === 'a1' && typeSent(sent, id) === 'prepare')
+      .filter(({ message }, nth, all) => !same(message, all[nth - 1]?.message))
+      .map(({ at }) => at);
+  while (startTimes().length < OUTAGE_BALLOTS) {
+    if (probe.trace.length > MAX_PROBE_EVENTS) return undefined;
+    awaitAttempt(probe, id, judge);
+  }
+  const times = startTimes().slice(0, OUTAGE_BALLOTS);
+  const waits = times.slice(1).map((at, nth) => Math.round(at - times[nth]!));
+  const isFixed = new Set(waits.slice(-SAME_WAITS)).size === 1;
+  const isEachAttemptABallot =
+    new Set(probe.trace.all('send').map(({ cause }) => cause)).size <= startTimes().length + 1;
+  return isFixed && isEachAttemptABallot ? waits.at(-1) : undefined;
+}
+
+/** How long a proposer waits before it retries, if no message arrives. `probe` is the run that has shown it. */
+function measureRetry(id: ProcessId, judge: Paxos) {
   const probe = askFor(startCluster(3).hold(), id, 'pizza');
   if (!probe.trace.events.some((event) => isRequest(event, id))) awaitAttempt(probe, id, judge);
   const beganMs = probe.nowMs;
@@ -231,7 +302,7 @@ function measureRetry(id: ProcessId, judge: Paxos): number {
   const retryMs = (probe.nowMs - beganMs) / (hasNewBallot() ? 1 : attempts);
   // It still has to retry much later, because a duel may take many ballots.
   awaitAttempt(probe.runFor(10 * retryMs), id, judge);
-  return retryMs;
+  return { probe, retryMs };
 }
 
 /**

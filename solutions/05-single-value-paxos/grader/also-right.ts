@@ -27,6 +27,37 @@ export const pausesAfterARejection = [
   ],
 ] as const;
 
+/** A known mistake begins with these edits, too. Acceptors and proposers both put off their part of phase 2 for 3 ms. */
+export const defersPhase2 = [
+  [
+    'return this.onAccept(message.ballot, message.value, from);',
+    "if (this.queue.push([message, from]) === 1) this.setTimer('batch', 3);\n        return;",
+  ],
+  [
+    '  /** TODO 1:',
+    `  queue: (readonly [Proposal, ProcessId])[] = [];
+
+  override timeout(_timer: string): void {
+    for (const [{ ballot, value }, from] of this.queue.splice(0)) this.onAccept(ballot, value, from);
+  }
+
+  /** TODO 1:`,
+  ],
+  [
+    "this.broadcast({ type: 'accept', ballot: this.ballot, value: this.highest.value });",
+    "this.setTimer('propose', 3);",
+  ],
+  [
+    'override timeout(): void {',
+    `override timeout(timer: string): void {
+    if (timer === 'propose') {
+      if (this.phase !== 'accept') return;
+      this.broadcast({ type: 'accept', ballot: this.ballot, value: this.highest.value });
+      return;
+    }`,
+  ],
+] as const;
+
 export default alsoRight(
   {
     'has whole numbers for ballots, and asks only the acceptors that promised': [
@@ -207,6 +238,7 @@ export default alsoRight(
     }`,
     ],
   },
+  { 'leaves phase 2 to short timers, and votes in batches': defersPhase2 },
   {
     'asks a majority first, and the others if that stays silent': [
       [

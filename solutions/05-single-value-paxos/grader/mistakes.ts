@@ -1,5 +1,5 @@
 import { mistakes } from '#harness';
-import { pausesAfterARejection, REJECTIONS } from './also-right.ts';
+import { defersPhase2, pausesAfterARejection, REJECTIONS } from './also-right.ts';
 
 /** Acceptors reject with their promise, and the proposer keeps the highest one in `rival`. */
 const hearsOfRivals: readonly [string, string][] = [
@@ -786,5 +786,31 @@ export default mistakes({
     needs: 'a proposer that asks again in the same ballot',
     lesson:
       'A proposer may repeat a ballot that nobody has rejected. But other acceptors may answer this time, so it has to keep the value that it has already sent.',
+  },
+  'checks its promise when it queues an accept, but not when it votes': {
+    edit: [
+      ...defersPhase2,
+      ['    if (compare(ballot, this.promised) < 0) return;\n', ''],
+      [
+        'if (this.queue.push(',
+        'if (compare(message.ballot, this.promised) < 0) return;\n        if (this.queue.push(',
+      ],
+    ],
+    breaks: 'accept',
+    needs: 'a prepare that arrives while an accept waits in the queue',
+    lesson:
+      'A higher prepare can arrive while an accept waits. Compare with your promise in the step in which you vote.',
+  },
+  'cuts the randomness off its wait with the limit': {
+    edit: [
+      'Math.round(retryMs * (1 + this.random()))',
+      'Math.min(2_000, 100 * 2 ** this.ballot.round * (1 + this.random()))',
+    ],
+    breaks: 'duel',
+    breaksNoOther: true,
+    isUnsafe: false,
+    needs: 'an outage, and then two proposers that keep interrupting each other',
+    lesson:
+      'After an outage, both proposers wait exactly as long as the limit. Apply the limit first, and the random factor after it.',
   },
 });
