@@ -52,7 +52,8 @@ export const serversWithMonitor = (size: Size) =>
 
 /**
  * A run in two independent parts. First, stub peers (rivals) play the moves against the server s1, whose monitor judges these
- * `duties`. Then a whole cluster runs with the faults.
+ * `duties`. Then a whole cluster runs with the faults. If s1 holds messages back, `interruptedWalk` plays the moves again
+ * without always waiting for those.
  */
 export function walkAndCluster(
   monitored: Election,
@@ -63,13 +64,19 @@ export function walkAndCluster(
     const seat = firstSeatOf(Object.keys(cluster.logs).length);
     const rivals = new TracedRivals(monitored, { ...seat, duties });
     walk(rivals.moves, moves);
+    const interruptedWalk = () => {
+      if (!rivals.hasDeferredWork) return undefined;
+      const hurried = new TracedRivals(monitored, { ...seat, duties: [], interrupts: true });
+      walk(hurried.moves, moves);
+      return hurried.trace;
+    };
     // On such a slow network several campaigns are under way at once.
     const { trace } = electionWorld(monitored, cluster, {
       faults,
       latencyMs: [1, MAX_LATENCY_MS],
     }).runFor(RUN_MS);
     cover(situations, trace);
-    return { walk: rivals.trace, trace, cluster };
+    return { walk: rivals.trace, interruptedWalk, trace, cluster };
   };
 }
 

@@ -47,7 +47,8 @@ export const serversWithMonitor = (generated: Generated, size: Size) =>
 
 /**
  * A run in two independent parts. First, stub peers (rivals) play the moves against the server s1, whose monitor judges these
- * `duties`. Then a whole cluster runs with the faults.
+ * `duties`. Then a whole cluster runs with the faults. If s1 holds messages back, `interruptedWalk` plays the moves again
+ * without always waiting for those.
  */
 export function walkAndCluster(
   { faults, moves }: Generated,
@@ -59,12 +60,21 @@ export function walkAndCluster(
   const rivals =
     size === 4 ? new TracedRivals({ ...firstSeatOf(size), duties }, allRemedies) : undefined;
   if (rivals) walk(rivals.allMoves, moves);
+  const interruptedWalk = () => {
+    if (!rivals?.hasDeferredWork) return undefined;
+    const hurried = new TracedRivals(
+      { ...firstSeatOf(size), duties: [], interrupts: true },
+      allRemedies,
+    );
+    walk(hurried.allMoves, moves);
+    return hurried.trace;
+  };
   const { trace } = electionWorld(attempt, cluster, {
     faults,
     latencyMs: [1, MAX_LATENCY_MS],
   }).runFor(RUN_MS);
   cover(situations, trace);
-  return { walk: rivals?.trace, trace };
+  return { walk: rivals?.trace, interruptedWalk, trace };
 }
 
 /** The `run` for a `property`: a cluster goes through the faults, and then has the time to settle. */

@@ -44,8 +44,14 @@ export function protocolsWith(invariants: readonly Invariant[]) {
 export function always(...invariants: readonly Invariant[]) {
   const inCluster = protocolWith(rulesOf(invariants), allRemedies).holding();
   const inWalk = protocolWith(rulesOf(invariants, 's1'), allRemedies).holding();
-  return (run: { readonly trace: Trace; readonly walk?: Trace | undefined }): void => {
+  return (run: {
+    readonly trace: Trace;
+    readonly walk?: Trace | undefined;
+    readonly interruptedWalk?: () => Trace | undefined;
+  }): void => {
     if (run.walk) inWalk({ trace: run.walk });
+    const interrupted = run.interruptedWalk?.();
+    if (interrupted) inWalk({ trace: interrupted });
     inCluster(run);
   };
 }

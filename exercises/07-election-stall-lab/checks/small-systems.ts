@@ -1,12 +1,13 @@
 // Model checking: every order of events, in clusters that are small enough for that.
 import { smallElection } from '../../shared/election/cluster.ts';
+import { isDeferred, withShortTimersAtOnce } from '../../shared/election/short-timers.ts';
 import { RaftServer } from '../election-stall-lab.ts';
 import type { Raft } from './protocols.ts';
 import { initial } from './state.ts';
 
 /**
- * Only the election timer runs here, because further heartbeats bring nothing new and use up the budget. The clock
- * stands still, so a server that has heard its leader goes on ignoring candidates.
+ * Only the election timer and deferred work run here, because further heartbeats bring nothing new and use up the budget.
+ * The clock stands still, so a server that has heard its leader goes on ignoring candidates.
  */
 class ElectionOnlyServer extends RaftServer {
   protected override now(): number {
@@ -14,7 +15,7 @@ class ElectionOnlyServer extends RaftServer {
   }
 
   protected override setTimer(timer: string, ms: number): void {
-    if (timer === 'election') super.setTimer(timer, ms);
+    if (timer === 'election' || isDeferred(timer, ms)) super.setTimer(timer, ms);
   }
 }
 
@@ -25,6 +26,12 @@ class ElectionOnlyServer extends RaftServer {
 export function small(raft: Raft, logs: Readonly<Record<string, readonly number[]>>) {
   // `nothing` is the invariants' first state. `after` judges an event, and returns their next state.
   const invariants = { nothing: initial(), after: raft.stateMonitor(Object.keys(logs)) };
-  const system = smallElection(ElectionOnlyServer, logs, invariants, { lastTerm: 4 });
-  return { ...system, deepEnough: 8, firstStates: 700_000 };
+  const of = (Server: typeof RaftServer) =>
+    smallElection(Server, logs, invariants, { lastTerm: 4 });
+  return {
+    ...of(withShortTimersAtOnce(ElectionOnlyServer)),
+    deferredWork: { isDeferred, processes: of(ElectionOnlyServer).processes },
+    deepEnough: 8,
+    firstStates: 700_000,
+  };
 }

@@ -2,6 +2,7 @@
 // monitors judge whether a server runs, leads or steps down, so such a row only has to bring the situation about.
 // A row's `answers` are its cells, by server. A message that's held stays in the network until a later row delivers it.
 import { ANY, type PlayedRow, type ProcessId, tells, verbsFor } from '#harness';
+import { MAX_DELAY_MS } from '../../shared/election/protocol.ts';
 import {
   deliverLatest,
   deliverReplies,
@@ -9,6 +10,7 @@ import {
   fireElectionTimer,
   monitorOf,
   otherServers,
+  sentByServer,
 } from '../../shared/election/tables.ts';
 import { heartbeatMs, type RaftServer } from '../election-stall-lab.ts';
 import { OPERATOR, type RaftRun } from './cluster.ts';
@@ -118,6 +120,9 @@ export function exchangeHeartbeat(
 
 /** A leader picks a successor, and its TimeoutNow arrives there. */
 export function transferLead(run: RaftRun, id: ProcessId, successor: ProcessId): void {
+  const since = run.trace.length;
   run.call(id, `wants ${successor} to lead`, (server: RaftServer) => server.transferTo(successor));
+  // The leader may hold its message back for a moment.
+  run.until(() => sentByServer(run, id, 'TimeoutNow', since).length > 0, MAX_DELAY_MS);
   deliverLatest(run, id, successor, { type: 'TimeoutNow' });
 }

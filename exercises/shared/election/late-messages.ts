@@ -91,10 +91,16 @@ export class StepsWithLateMessages {
       const asked = untold.filter(
         ({ got }) => got?.from === to && `${got.message.type}Reply` === message.type,
       );
+      if (message.nextTerm !== undefined)
+        return asked.find(({ got }) => got?.message.nextTerm === message.nextTerm) ?? asked[0];
       const termsAhead = ({ got }: ElectionStep) => senderTerm(got!.message) - senderTerm(message);
       return (
         asked.find((each) => termsAhead(each) === 0) ?? asked.find((each) => termsAhead(each) < 0)
       );
+    }
+    if (message.type === 'RequestVote') {
+      const ordered = untold.findLast(isToldToCampaign);
+      if (ordered) return ordered;
     }
     if (message.type !== 'AppendEntries')
       return untold.find(({ trigger }) => isElectionTimer(trigger));
@@ -103,4 +109,11 @@ export class StepsWithLateMessages {
         did.some(isWin) || (trigger.kind === 'timeout' && !isElectionTimer(trigger)),
     );
   }
+}
+
+/** Whether a step has begun a campaign without a timeout: for a pre-vote, or because its leader hands over. */
+function isToldToCampaign({ got, did }: ElectionStep): boolean {
+  const { type, voteGranted } = got?.message ?? {};
+  const isReason = type === 'TimeoutNow' || (type === 'PreVoteReply' && voteGranted === true);
+  return isReason && did.some(isElectionTimer);
 }

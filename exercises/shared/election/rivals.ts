@@ -17,7 +17,13 @@ import {
 } from './protocol.ts';
 import type { ElectionMonitor, MonitorSetting } from './monitor.ts';
 
-export type RivalsSetting = Omit<MonitorSetting, 'trace'>;
+export type RivalsSetting = Omit<MonitorSetting, 'trace'> & {
+  /**
+   * Whether every other move comes before the messages that the server holds back. A monitor can't say what the server owes
+   * then, so this is for a walk without `duties`, whose trace the invariants judge.
+   */
+  readonly interrupts?: boolean;
+};
 
 /** One server among stub peers, which do anything that right servers and their network may do. A monitor judges each step. */
 export class ElectionRivals<Monitor extends ElectionMonitor = ElectionMonitor> {
@@ -29,6 +35,9 @@ export class ElectionRivals<Monitor extends ElectionMonitor = ElectionMonitor> {
   /** The fewest peers that make a majority with the server. The others are out of its reach. */
   protected inReach: readonly ProcessId[];
   readonly #firstTerm: number;
+  readonly #interrupts: boolean;
+  /** How often the server has held a message back. */
+  #delays = 0;
   /** Whom each stub peer has voted for, by `s2 4`. */
   readonly #votes = new Map<string, ProcessId>();
   readonly #told: (readonly [from: ProcessId, message: ElectionMessage])[] = [];
@@ -57,8 +66,14 @@ export class ElectionRivals<Monitor extends ElectionMonitor = ElectionMonitor> {
     this.peers = ids.filter((each) => each !== id);
     this.inReach = this.peers.slice(0, Math.floor(ids.length / 2));
     this.#firstTerm = firstTerm;
+    this.#interrupts = setting.interrupts ?? false;
     // What happens at 0 ms is left to the examples, whose counterexamples point that time out.
     this.passes(1);
+  }
+
+  /** Whether the server has left a message to a short timer, so that the walk could be played again with `interrupts`. */
+  get hasDeferredWork(): boolean {
+    return this.#delays > 0;
   }
 
   readonly moves = {
@@ -251,7 +266,9 @@ export class ElectionRivals<Monitor extends ElectionMonitor = ElectionMonitor> {
   }
 
   protected passes(ms: number): void {
-    this.referee.awaitLateMessages(this.world.runFor(ms));
+    this.world.runFor(ms);
+    if (this.referee.isHoldingBack && ++this.#delays % 2 === 0 && this.#interrupts) return;
+    this.referee.awaitLateMessages(this.world);
     for (const { sent } of this.referee.catchUp(this.world.nowMs)) {
       for (const { to, message } of sent) {
         const byReceiver = this.#sent.get(message.type) ?? {};

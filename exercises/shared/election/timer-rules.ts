@@ -66,7 +66,8 @@ export class TimerRules extends ElectionRules {
           ? 'timed out'
           : 'started';
     this.#checkWait(set, set.ms % POSTPONED_MS, cause);
-    const isCampaigning = this.server.votes.get(this.server.term)?.sent.cause === trigger.index;
+    const { sent: vote } = this.server.votes.get(this.server.term) ?? {};
+    const isCampaigning = vote !== undefined && sent.includes(vote);
     if (mayRestartTimer || isLed || isVoting || isCampaigning) return;
     if (trigger.kind.endsWith('start') || isElectionTimer(trigger)) return;
     const news = got?.message.term

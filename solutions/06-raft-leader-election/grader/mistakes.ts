@@ -624,4 +624,14 @@ export default mistakes({
     needs: 'a crash between two lines',
     lesson: 'A message may wait for the disk, but the disk must not wait for the message.',
   },
+  'holds its messages back, and gives them its term when they leave': {
+    edit: [
+      ...holdsMessagesBack,
+      ['this.send(to, message);', 'this.send(to, { ...message, term: this.currentTerm });'],
+    ],
+    breaks: 'one-vote-per-term',
+    needs: 'a new term while a message waits for the disk',
+    lesson:
+      'A new term can begin while a message waits. A yes belongs to the term in which you gave it, so it has to keep that term.',
+  },
 });

@@ -1,5 +1,25 @@
 import { alsoRight } from '#harness';
 
+/** A known mistake begins with these edits. Each message waits for up to 3 ms, and leaves with all others of that time. */
+export const holdsMessagesBack = [
+  [
+    '  /** Called when a timer runs out. */',
+    `  outbox: (readonly [ProcessId, Message])[] = [];
+
+  protected override send(to: ProcessId, message: Message): void {
+    if (this.outbox.push([to, message]) === 1) this.setTimer('ready', 3);
+  }
+`,
+  ],
+  [
+    "      case 'election':",
+    `      case 'ready':
+        for (const [to, message] of this.outbox.splice(0)) super.send(to, message);
+        return;
+      case 'election':`,
+  ],
+] as const;
+
 export default alsoRight(
   {
     'asks for pre-votes again after 40 ms': [
@@ -134,4 +154,5 @@ export default alsoRight(
       ],
     ],
   },
+  { 'holds its messages back, and sends them in batches': holdsMessagesBack },
 );

@@ -1,4 +1,5 @@
 import { mistakes } from '#harness';
+import { holdsMessagesBack } from './also-right.ts';
 
 export default mistakes({
   // ── Stickiness ──────────────────────────────────────────────────────────────────────────────────
@@ -395,5 +396,18 @@ export default mistakes({
     breaksNoOther: true,
     isUnsafe: false,
     lesson: 'The first follower that notices a crash is turned away, so each election starts late.',
+  },
+  'holds its messages back, and gives them its term when they leave': {
+    edit: [
+      ...holdsMessagesBack,
+      [
+        'super.send(to, message);',
+        "super.send(to, 'term' in message ? { ...message, term: this.currentTerm } : message);",
+      ],
+    ],
+    breaks: 'election-safety',
+    needs: 'a new term while a message waits',
+    lesson:
+      'A new term can begin while a message waits. A yes belongs to the term in which you gave it, so it has to keep that term.',
   },
 });
