@@ -1,7 +1,7 @@
 // For model checking. A process may leave a flush or a message to a short timer, which would use up the budget of timeouts.
 // So the first search does such work at once, and a second one lets the acceptors' work be interrupted.
 import { GRACE_MS, type Process, type ProcessId, simulate, type TraceEvent } from '#harness';
-import type { Message, Proposer, Value } from '../single-value-paxos.ts';
+import type { Message, Value } from '../single-value-paxos.ts';
 import { cluster, request } from './cluster.ts';
 import { learnedIn } from './state.ts';
 
@@ -39,7 +39,10 @@ export function findDeferredWork(): IsDeferred | undefined {
 const stemOf = (timer: string) => timer.replace(/\d.*/, '');
 
 /** What the subclass below calls. Only a proposer has `propose`. */
-type Role = new () => Pick<Proposer, 'propose' | 'receive'> & Process<Message>;
+type Role = new () => Process<Message> & {
+  propose(value: Value): void;
+  receive(message: Message, from: ProcessId): void;
+};
 
 /** Returns a subclass whose deferred work happens at the end of each step, as it may in any run. */
 export function withWorkAtOnce<Class extends new () => Process<Message>>(

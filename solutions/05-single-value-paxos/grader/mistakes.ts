@@ -797,7 +797,6 @@ export default mistakes({
       ],
     ],
     breaks: 'accept',
-    needs: 'a prepare that arrives while an accept waits in the queue',
     lesson:
       'A higher prepare can arrive while an accept waits. Compare with your promise in the step in which you vote.',
   },
