@@ -179,7 +179,7 @@ function leadFor(run: RaftRun, { who: id, answers }: PlayedRow, ms: number): voi
     if (isLeader(run, id)) exchangeHeartbeat(run, id, followers);
   }
   const lastMs = lastHeartbeatMs(run, id);
-  const leads = lastMs === run.nowMs;
+  const leads = hasJustSentHeartbeat(run, id);
   const what = leads
     ? `still led term ${term} at ${lastMs} ms`
     : `sent its last heartbeat of term ${term} at ${lastMs} ms`;
@@ -189,13 +189,14 @@ function leadFor(run: RaftRun, { who: id, answers }: PlayedRow, ms: number): voi
   if (!leads) expectElectionTimer(run, id);
 }
 
-/**
- * Whether a server leads now. All times in the game are multiples of `heartbeatMs`, so a leader has just sent a
- * heartbeat.
- */
+/** Whether a server leads now. */
 function isLeader(run: RaftRun, id: ProcessId): boolean {
-  const { trace, nowMs } = run;
-  return lastHeartbeatMs(run, id) === nowMs && !isRunning(trace, id, 'election');
+  return hasJustSentHeartbeat(run, id) && !isRunning(run.trace, id, 'election');
+}
+
+/** Whether a server's next heartbeat isn't due yet. */
+function hasJustSentHeartbeat(run: RaftRun, id: ProcessId): boolean {
+  return run.nowMs - (lastHeartbeatMs(run, id) ?? -Infinity) < heartbeatMs;
 }
 
 function lastHeartbeatMs(run: RaftRun, id: ProcessId): number | undefined {
