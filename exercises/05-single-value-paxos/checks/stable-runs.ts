@@ -2,7 +2,7 @@
 // A parameter `judge` is the protocol that judges only proposers.
 import { breaksRule, cover, declareRules, hangs, percentsOf, same, waitUntil } from '#harness';
 import type { FaultPlan, ProcessId, Simulation, Situations, Trace, TraceEvent } from '#harness';
-import { Acceptor, type Message } from '../single-value-paxos.ts';
+import { Acceptor, compare, lowest, type Message } from '../single-value-paxos.ts';
 import { lastBallot, LUNCHES, PATIENCE_MS, rankedProposers, SLOW_DISK_TIMER } from './cluster.ts';
 import { attemptsOf, learnedIn, type Paxos, type PaxosHistory } from './state.ts';
 import { askFor, membersOf, playRequests, type Request, startCluster } from './timed-runs.ts';
@@ -256,13 +256,17 @@ function playDuel({ judge, lower, higher, percent, retryMs, isAfterOutage }: Due
 
 const wishOf = (id: ProcessId, learners: readonly ProcessId[]) => LUNCHES[learners.indexOf(id)]!;
 
-/** Each proposer makes `OUTAGE_BALLOTS` attempts in vain, and is paused. When it's resumed, it begins its next ballot. */
+/** Each proposer begins `OUTAGE_BALLOTS` ballots in vain, and is paused. When it's resumed, it begins its next ballot. */
 function pauseAfterOutage(world: Simulation, ids: readonly ProcessId[], judge: Paxos): void {
   const links = ids.flatMap((id) => membersOf(world).map((member) => [id, member] as const));
   world.cut(links, 'no proposer reaches an acceptor');
+  let toBeat = lowest;
   for (const id of ids) {
     askFor(world, id, wishOf(id, ids));
-    for (let begun = 1; begun < OUTAGE_BALLOTS; begun++) awaitAttempt(world, id, judge);
+    while (ballotTimes(world, id).length < OUTAGE_BALLOTS) awaitAttempt(world, id, judge);
+    // The first proposer is a round ahead if it has skipped phase 1 in the lowest ballot.
+    if (compare(lastBallot(world, id) ?? lowest, toBeat) < 0) awaitAttempt(world, id, judge);
+    toBeat = lastBallot(world, id) ?? lowest;
     world.pause(id);
   }
   world.runFor(PATIENCE_MS).heal(links, 'the proposers reach the acceptors again');
@@ -270,22 +274,20 @@ function pauseAfterOutage(world: Simulation, ids: readonly ProcessId[], judge: P
 
 /** Lets a probe go on. Returns the proposer's wait if that has become the same for each ballot, and otherwise undefined. */
 function measureFixedLimit(probe: Simulation, id: ProcessId, judge: Paxos): number | undefined {
-  const startTimes = () =>
-    probe.trace
-      .all('send')
-      .filter((sent) => sent.to === 'a1' && typeSent(sent, id) === 'prepare')
-      .filter(({ message }, nth, all) => !same(message, all[nth - 1]?.message))
-      .map(({ at }) => at);
-  while (startTimes().length < OUTAGE_BALLOTS) {
+  while (ballotTimes(probe, id).length < OUTAGE_BALLOTS) {
     if (probe.trace.length > MAX_PROBE_EVENTS) return undefined;
     awaitAttempt(probe, id, judge);
   }
-  const times = startTimes().slice(0, OUTAGE_BALLOTS);
+  const times = ballotTimes(probe, id).slice(0, OUTAGE_BALLOTS);
   const waits = times.slice(1).map((at, nth) => Math.round(at - times[nth]!));
-  const isFixed = new Set(waits.slice(-SAME_WAITS)).size === 1;
-  const isEachAttemptABallot =
-    new Set(probe.trace.all('send').map(({ cause }) => cause)).size <= startTimes().length + 1;
-  return isFixed && isEachAttemptABallot ? waits.at(-1) : undefined;
+  return new Set(waits.slice(-SAME_WAITS)).size === 1 ? waits.at(-1) : undefined;
+}
+
+/** When a proposer has begun each of its ballots. */
+function ballotTimes({ trace }: Simulation, id: ProcessId): readonly number[] {
+  const prepares = trace.all('send').filter((sent) => typeSent(sent, id) === 'prepare');
+  const ballots = prepares.map(({ message }) => (message as Message).ballot);
+  return prepares.filter((_, nth) => !same(ballots[nth], ballots[nth - 1])).map(({ at }) => at);
 }
 
 /** How long a proposer waits before it retries, if no message arrives. `probe` is the run that has shown it. */

@@ -25,7 +25,7 @@ export default [
   },
   {
     design: 'retries much sooner after a rejection',
-    mistakes: ['tries again after a fixed time'],
+    mistakes: ['tries again after a fixed time', 'cuts the randomness off its wait with the limit'],
     because:
       'A proposer that is interrupted gets a rejection, and its pause after that is still random.',
   },

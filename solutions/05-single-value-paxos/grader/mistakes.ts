@@ -802,8 +802,14 @@ export default mistakes({
   },
   'cuts the randomness off its wait with the limit': {
     edit: [
-      'Math.round(retryMs * (1 + this.random()))',
-      'Math.min(2_000, 100 * 2 ** this.ballot.round * (1 + this.random()))',
+      [
+        'Math.round(retryMs * (1 + this.random()))',
+        'Math.min(2_000, retryMs * 2 ** this.failures * (1 + this.random()))',
+      ],
+      [
+        'override timeout(): void {\n    this.prepare();',
+        'failures = 0;\n\n  override timeout(): void {\n    this.failures += 1;\n    this.prepare();',
+      ],
     ],
     breaks: 'duel',
     breaksNoOther: true,
