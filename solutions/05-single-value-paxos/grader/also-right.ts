@@ -58,6 +58,22 @@ export const defersPhase2 = [
   ],
 ] as const;
 
+/** A known mistake begins with this edit, too. An acceptor's votes wait for a flush that they share. */
+export const SHARES_A_FLUSH = [
+  "this.save();\n    this.send(from, { type: 'accepted', ballot, value });\n  }",
+  `this.disk.write('promised', this.promised);
+    this.disk.write('accepted', this.accepted);
+    if (this.votes.push([from, { type: 'accepted', ballot, value }]) === 1) this.setTimer('flush', 5);
+  }
+
+  votes: (readonly [ProcessId, Message])[] = [];
+
+  override timeout(_timer: string): void {
+    this.disk.flush();
+    for (const [to, vote] of this.votes.splice(0)) this.send(to, vote);
+  }`,
+] as const;
+
 export default alsoRight(
   {
     'has whole numbers for ballots, and asks only the acceptors that promised': [
@@ -239,6 +255,7 @@ export default alsoRight(
     ],
   },
   { 'leaves phase 2 to short timers, and votes in batches': defersPhase2 },
+  { 'shares a flush among its votes': SHARES_A_FLUSH },
   {
     'asks a majority first, and the others if that stays silent': [
       [

@@ -1,5 +1,5 @@
 import { mistakes } from '#harness';
-import { defersPhase2, pausesAfterARejection, REJECTIONS } from './also-right.ts';
+import { defersPhase2, pausesAfterARejection, REJECTIONS, SHARES_A_FLUSH } from './also-right.ts';
 
 /** Acceptors reject with their promise, and the proposer keeps the highest one in `rival`. */
 const hearsOfRivals: readonly [string, string][] = [
@@ -786,6 +786,21 @@ export default mistakes({
     needs: 'a proposer that asks again in the same ballot',
     lesson:
       'A proposer may repeat a ballot that nobody has rejected. But other acceptors may answer this time, so it has to keep the value that it has already sent.',
+  },
+  'shares a flush among its answers, but repeats a vote before that flush': {
+    edit: [
+      SHARES_A_FLUSH,
+      [
+        'this.accepted = { ballot, value };',
+        `if (this.accepted && compare(ballot, this.accepted.ballot) === 0) {
+      return this.send(from, { type: 'accepted', ballot, value });
+    }
+    this.accepted = { ballot, value };`,
+      ],
+    ],
+    breaks: 'restart',
+    lesson:
+      'The first vote may still be waiting for its flush when the copy arrives. So the answer to the copy has to wait for that flush, too.',
   },
   'checks its promise when it queues an accept, but not when it votes': {
     edit: [

@@ -33,6 +33,13 @@ export class Waits {
     return Math.min(this.#count, MAX_REPLAYS);
   }
 
+  /** Whether a timer that the last skipped wait was about hasn't run out yet. */
+  get isInterrupting(): boolean {
+    const last = this.skipped.at(-1);
+    if (last === undefined) return false;
+    return this.#running().some(({ setBy }) => setBy < last.index);
+  }
+
   /** Makes this run the replay of another one with this number, from 0. */
   replay(first: Waits, turn: number): void {
     this.#timers = first.#timers;
@@ -49,17 +56,22 @@ export class Waits {
   /** Whether the run goes on at once, where it would now wait. */
   skipsNext(): boolean {
     if (this.#turn === undefined || this.isSkipping) return this.isSkipping;
-    const world = this.#world;
-    const running = world.ids.flatMap((id) =>
-      world
+    const running = this.#running();
+    if (running.length === 0 || this.#count++ % MAX_REPLAYS !== this.#turn) return false;
+    const index = this.#world.trace.length;
+    for (const { id, timer } of running) this.skipped.push({ id, timer, index });
+    return (this.isSkipping = true);
+  }
+
+  /** The running timers of the kinds that the first run has waited for. */
+  #running() {
+    return this.#world.ids.flatMap((id) =>
+      this.#world
         .machine(id)
         .timers.running()
         .filter(({ name }) => this.#timers.has(name))
-        .map(({ name }) => ({ id, timer: name, index: world.trace.length })),
+        .map(({ name, setBy }) => ({ id, timer: name, setBy })),
     );
-    if (running.length === 0 || this.#count++ % MAX_REPLAYS !== this.#turn) return false;
-    this.skipped.push(...running);
-    return (this.isSkipping = true);
   }
 }
 

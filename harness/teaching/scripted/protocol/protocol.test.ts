@@ -228,7 +228,8 @@ class Batching extends Voter {
   override receive({ type }: Message, from: ProcessId): void {
     if (type !== 'ask' || (this.choice ?? from) !== from) return;
     this.asked.push(from);
-    this.setTimer('batch', 20);
+    // That's less than a message takes.
+    this.setTimer('batch', 5);
   }
 
   override timeout(): void {
@@ -269,7 +270,7 @@ class Slow extends Voter {
 test.each([
   [
     Postponing,
-    "In the 50 ms that the tests wait, its timer 'batch' ran out 2 times, and it's running again.",
+    "In the 50 ms that the tests wait, its timer 'batch' ran out 3 times, and it's running again.",
   ],
   [Slow, "It set the timer 'batch' to 60 ms, but the tests only wait for 50 ms."],
 ])('work that is deferred for too long is stuck, and its timer is named: %#', (kind, remark) => {

@@ -242,6 +242,11 @@ export class Run<M extends Typed, S = unknown, C = unknown> extends Simulation {
     fails(this, id, `The test expects that ${id} ${expected}, but it ${observed}.`);
   }
 
+  /** The usual latency may be longer than the timer that a message is meant to overtake. */
+  protected override arriveNow(sent: number): void {
+    super.arriveNow(sent, this.waits.isInterrupting);
+  }
+
   protected override runOut(machine: Machine, timer: Timer): void {
     const isLong = this.trace.numberAt(timer.setBy) > GRACE_MS;
     const isScripted = this.#rules.scriptedTimers?.includes(timer.name) ?? isLong;
