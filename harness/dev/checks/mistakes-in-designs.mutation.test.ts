@@ -29,12 +29,12 @@ interface Mutant extends TitledMistake {
 }
 
 describe.each(ourExercises)('$id', async (exercise) => {
-  const [, ...answers] = await rightAnswers(exercise);
+  const [solution, ...answers] = await rightAnswers(exercise);
   const mistakes = await knownMistakes(exercise);
   const harmless =
     (await loadData<readonly Harmless[]>(exercise, graderFile(exercise, 'harmless.ts'))) ?? [];
   const designs = answers
-    .map((answer) => ({ ...answer, mutants: mutantsOf(answer, mistakes, harmless) }))
+    .map((answer) => ({ ...answer, mutants: mutantsOf(solution!, answer, mistakes, harmless) }))
     .filter(({ mutants }) => mutants.length > 0);
 
   test('harmless.ts only names mistakes that fit into their design, and gives reasons', () => {
@@ -49,7 +49,8 @@ describe.each(ourExercises)('$id', async (exercise) => {
   });
 
   for (const [nth, { title, mutants }] of designs.entries()) {
-    test.for(isSample ? sampleFor(nth, mutants) : mutants)(`${title}: $title`, (mutant) =>
+    const judged = isSample ? sampleFor(nth, mutants) : mutants;
+    test.for(judged.map((each) => [title, each.title, each] as const))('%s: %s', ([, , mutant]) =>
       mutant.isHarmless ? expectToPass(exercise, mutant) : expectToBeCaught(exercise, mutant),
     );
   }
@@ -83,6 +84,7 @@ async function expectToPass(exercise: Exercise, { code }: Mutant): Promise<void>
 
 /** The answer with each of the mistakes whose edit fits into it. */
 function mutantsOf(
+  solution: RightAnswer,
   answer: RightAnswer,
   mistakes: readonly TitledMistake[],
   harmless: readonly Harmless[],
@@ -93,12 +95,17 @@ function mutantsOf(
   return mistakes.flatMap((mistake) => {
     try {
       const code = applyMistake(answer.code, mistake);
+      // If both the design and the mistake add a handler for timers, the second one replaces the first.
+      const [ours, own, both] = [solution.code, answer.code, code].map(countTimerHandlers);
+      if (own! > ours! && both! > own!) return [];
       return { ...mistake, code, isHarmless: excused.includes(mistake.title) };
     } catch {
       return [];
     }
   });
 }
+
+const countTimerHandlers = (code: string) => code.split('override timeout(').length - 1;
 
 /** CI's sample for the `nth` design of an exercise: one mistake, if possible a classic one, and not the same for all. */
 function sampleFor(nth: number, mutants: readonly Mutant[]): readonly Mutant[] {

@@ -2,11 +2,7 @@
 export default [
   {
     design: 'works out whether it leads',
-    mistakes: [
-      'does not wait for late promises',
-      'gives up a run after a minute',
-      'gives up when every replica has rejected its own generation',
-    ],
+    mistakes: ['gives up when every replica has rejected its own generation'],
     because:
       'This coordinator counts promises and leads whatever its field `state` says. That field only ends its repeated requests, which nobody needs.',
   },

@@ -17,18 +17,19 @@ export function remarkOnLateTimer(
 ): string {
   const { process } = trace.at(step);
   const since = trace.events.slice(step).filter((event) => event.process === process);
-  const effects = since.filter(({ cause }) => cause === step);
-  // A step that has also sent or written something probably sets its timer for another reason, such as a retry.
-  const hasOnlyDeferred = !effects.some(({ kind }) => ['send', 'write', 'append'].includes(kind));
-  for (const set of effects) {
-    if (set.kind !== 'timer-set' || others.includes(set.timer)) continue;
+  // A step that sends or writes something probably has its timer for another reason, such as a heartbeat or a retry.
+  const isIdle = (index: number) =>
+    !since.some(({ cause, kind }) => cause === index && ['send', 'write', 'append'].includes(kind));
+  for (const set of since) {
+    if (set.cause !== step || set.kind !== 'timer-set' || others.includes(set.timer)) continue;
     const events = since.filter((event) => 'timer' in event && event.timer === set.timer);
     if (events.at(-1)?.kind !== 'timer-set') continue;
-    const timeouts = events.filter(({ kind }) => kind === 'timeout').length;
-    if (timeouts === 0 && hasOnlyDeferred && set.ms > waitedMs)
+    const timeouts = events.filter(({ kind }) => kind === 'timeout');
+    const times = timeouts.length === 1 ? 'once' : `${timeouts.length} times`;
+    if (timeouts.length === 0 && isIdle(step) && set.ms > waitedMs)
       return ` It set the timer '${set.timer}' to ${set.ms} ms, but the tests only wait for ${waitedMs} ms.`;
-    if (timeouts > 1 || (timeouts === 1 && hasOnlyDeferred))
-      return ` In the ${waitedMs} ms that the tests wait, its timer '${set.timer}' ran out ${timeouts === 1 ? 'once' : `${timeouts} times`}, and it's running again.`;
+    if (timeouts.length > 0 && timeouts.every(({ index }) => isIdle(index)))
+      return ` In the ${waitedMs} ms that the tests wait, its timer '${set.timer}' ran out ${times}, and it's running again.`;
   }
   return '';
 }
