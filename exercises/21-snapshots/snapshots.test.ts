@@ -385,6 +385,7 @@ example(
     s3 compacts                                         in the background, these three rows may overlap
     s3 gets the snapshot
     s3 gets the entries
+    s3 waits 50 ms
     s3 restarts
     all catch up`),
   raft.schedule(`
