@@ -88,18 +88,28 @@ example(
   () => finish(place(begin(withRelay, [{ kind: 'lose', from: 'db', to: 'relay', nth: 1 }]), tea)),
   () => crashAtEachPoint('relay', withRelay, (world) => place(world, tea).runFor(300)),
   // The log is out of reach for a minute, which outlasts a relay that gives up.
-  () => finish(cutOffLog(begin(withRelay), tea, (world) => world.runFor(60_000))),
+  () => finish(placeWithoutLog(begin(withRelay), tea, (world) => world.runFor(60_000))),
   // A shop that publishes by itself would pass the runs above without any relay.
   () => finish(place(begin(withRelay, [{ kind: 'lose', from: 'shop', to: 'log', nth: 1 }]), tea)),
   // The log is out of reach for weeks, and soon afterwards once more.
   () => {
     const forWeeks = (world: Simulation) => skipWeeks(world.runFor(1_000)).runFor(1_000);
-    finish(cutOffLog(cutOffLog(begin(withRelay), tea, forWeeks).runFor(2_000), jam, forWeeks));
+    finish(
+      placeWithoutLog(
+        placeWithoutLog(begin(withRelay), tea, forWeeks).runFor(2_000),
+        jam,
+        forWeeks,
+      ),
+    );
   },
 );
 
 /** Places an order, and keeps the relay from reaching the log while `wait` lets time pass. */
-function cutOffLog(world: Simulation, order: Order, wait: (world: Simulation) => void): Simulation {
+function placeWithoutLog(
+  world: Simulation,
+  order: Order,
+  wait: (world: Simulation) => void,
+): Simulation {
   const links = [['relay', 'log']] as const;
   wait(place(world, order).cut(links, 'the log is out of reach'));
   return world.heal(links, 'the log is back');

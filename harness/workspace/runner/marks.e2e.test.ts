@@ -53,7 +53,7 @@ test.each([
 
 test('a Paxos that learns after one vote is unsafe, although its last step is missing', async () => {
   const hasty = PAXOS.replace('// Step 5', 'return this.learn(value); //');
-  expect((await judged('05', unfinished(hasty, TODO))).unsafe).toBe('every-order');
+  expect((await judged('05', unfinished(hasty, TODO))).unsafe).toBe('one-voice-each');
 });
 
 test('a Paxos that proposes rightly has points for that, before it learns anything', async () => {

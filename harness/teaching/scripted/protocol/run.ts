@@ -243,8 +243,8 @@ export class Run<M extends Typed, S = unknown, C = unknown> extends Simulation {
   }
 
   /** The usual latency may be longer than the timer that a message is meant to overtake. */
-  protected override arriveNow(sent: number): void {
-    super.arriveNow(sent, this.waits.isInterrupting);
+  protected override heldUntilMs(sent: number): number {
+    return this.waits.isInterrupting ? this.nowMs : super.heldUntilMs(sent);
   }
 
   protected override runOut(machine: Machine, timer: Timer): void {
