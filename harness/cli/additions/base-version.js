@@ -20,15 +20,23 @@ export function baseVersion(
     ...ask('rev-list', '--fixed-strings', `--grep=${HAND_OUT}`, 'HEAD'),
     '--glob=refs/kata/withdrawn',
   ];
-  const theirs = wordsByLine(edited);
   const versions = ask('rev-list', '--full-history', ...tips, '--', path)
     .flatMap((commit) => gitKnows(root, 'cat-file', 'blob', `${commit}:${path}`) ?? [])
-    .map((text) => {
-      const ours = wordsByLine(text);
-      const shared = [...ours].filter((line) => theirs.has(line)).length;
-      return { text, distance: ours.size + theirs.size - 2 * shared };
-    });
-  return versions.toSorted((a, b) => a.distance - b.distance)[0]?.text;
+    .map((text) => ({
+      text,
+      distance: countDifferences(wordsByLine(text), wordsByLine(edited)),
+      // Two of our versions may differ only in spaces, which matter inside a string.
+      exactDistance: countDifferences(new Set(text.split(/\r?\n/)), new Set(edited.split(/\r?\n/))),
+    }));
+  return versions.toSorted(
+    (a, b) => a.distance - b.distance || a.exactDistance - b.exactDistance,
+  )[0]?.text;
+}
+
+/** The number of lines that only one of two texts has. */
+function countDifferences(/** @type {Set<string>} */ ours, /** @type {Set<string>} */ theirs) {
+  const shared = [...ours].filter((line) => theirs.has(line)).length;
+  return ours.size + theirs.size - 2 * shared;
 }
 
 /** The lines of a text, without the spaces, quotes, semicolons and commas that a formatter may change. */

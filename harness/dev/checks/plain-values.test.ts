@@ -10,7 +10,10 @@ const ODD =
 
 /** By exercise, the known mistakes that mishandle such a value, or make one up. */
 const CAUSED_BY_VALUES: Readonly<Record<string, readonly string[]>> = {
-  '02': ['treats an empty value as missing'],
+  '02': [
+    'treats an empty value as missing',
+    'takes null for a deletion, and cleans it up after ten days',
+  ],
   '03': ['writes back the value of the operation', 'treats an empty value as missing'],
   '04': ['treats an empty value as none'],
   '05': [

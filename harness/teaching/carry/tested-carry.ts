@@ -18,10 +18,10 @@ export type JudgeCode = (id: string, code: string) => Promise<JudgedCode>;
 
 export interface JudgedCode {
   readonly isGreen: boolean;
-  readonly outcomes: readonly JudgedGuarantee[];
+  readonly outcomes: readonly CarriedOutcome[];
 }
 
-export type JudgedGuarantee = Pick<
+export type CarriedOutcome = Pick<
   Outcome,
   'id' | 'promise' | 'verdict' | 'shownBy' | 'story' | 'failure'
 >;
@@ -75,16 +75,16 @@ export async function testedCarry(
 }
 
 /** The failure to tell of. One that has a run of its own says more than one that follows from it, or isn't decided. */
-function firstFailure(outcomes: readonly JudgedGuarantee[]): JudgedGuarantee | undefined {
+function firstFailure(outcomes: readonly CarriedOutcome[]): CarriedOutcome | undefined {
   const failures = outcomes.filter(({ verdict }) => verdict !== 'holds');
   return failures.find((each) => isRed(each) && each.shownBy === undefined) ?? failures[0];
 }
 
-function isRed({ verdict }: JudgedGuarantee): boolean {
+function isRed({ verdict }: CarriedOutcome): boolean {
   return verdict === 'violated' || verdict === 'error';
 }
 
-function describe(failure: JudgedGuarantee): string {
+function describe(failure: CarriedOutcome): string {
   const { sentence } = failureFactsOf(failure);
   const whole = /[.!?]$/.test(sentence) ? sentence : `${sentence}.`;
   return `${failure.id}: "${failure.promise}" In one run, this happened: ${whole}`;

@@ -4,7 +4,7 @@ import { Refusal } from '../../../../teaching/carry/refusal.ts';
 import {
   type JudgeCode,
   type JudgedCode,
-  type JudgedGuarantee,
+  type CarriedOutcome,
   testedCarry,
 } from '../../../../teaching/carry/tested-carry.ts';
 import { findStubOf, type PageExercise, shortNameOf } from '../exercise.ts';
@@ -105,7 +105,7 @@ async function judgeOnPage(exercise: PageExercise, code: string): Promise<Judged
 function unloadable(
   { id, promise }: PageExercise['promises'][number],
   sentence: string,
-): JudgedGuarantee {
+): CarriedOutcome {
   return {
     id,
     promise,
