@@ -20,13 +20,14 @@ export function baseVersion(
     ...ask('rev-list', '--fixed-strings', `--grep=${HAND_OUT}`, 'HEAD'),
     '--glob=refs/kata/withdrawn',
   ];
+  const [theirWords, theirLines] = [wordsByLine(edited), exactLines(edited)];
   const versions = ask('rev-list', '--full-history', ...tips, '--', path)
     .flatMap((commit) => gitKnows(root, 'cat-file', 'blob', `${commit}:${path}`) ?? [])
     .map((text) => ({
       text,
-      distance: countDifferences(wordsByLine(text), wordsByLine(edited)),
+      distance: countDifferences(wordsByLine(text), theirWords),
       // Two of our versions may differ only in spaces, which matter inside a string.
-      exactDistance: countDifferences(new Set(text.split(/\r?\n/)), new Set(edited.split(/\r?\n/))),
+      exactDistance: countDifferences(exactLines(text), theirLines),
     }));
   return versions.toSorted(
     (a, b) => a.distance - b.distance || a.exactDistance - b.exactDistance,
@@ -37,6 +38,11 @@ export function baseVersion(
 function countDifferences(/** @type {Set<string>} */ ours, /** @type {Set<string>} */ theirs) {
   const shared = [...ours].filter((line) => theirs.has(line)).length;
   return ours.size + theirs.size - 2 * shared;
+}
+
+/** The lines of a text as they are, with either kind of line break. */
+function exactLines(/** @type {string} */ text) {
+  return new Set(text.split(/\r?\n/));
 }
 
 /** The lines of a text, without the spaces, quotes, semicolons and commas that a formatter may change. */

@@ -190,9 +190,7 @@ class ModelChecker {
       checkPurity(this.#steps);
       for (const [name, hasFired] of this.#transitions.timers())
         this.#options.onTimer?.(name, hasFired);
-      const { isDeferred } = this.#exploration.deferredWork ?? {};
-      if ([...this.#steps.timersSet].some((timer) => isDeferred?.(...timer)))
-        this.#options.onDeferredWork?.();
+      if (this.#steps.defersWork) this.#options.onDeferredWork?.();
       return answer;
     } catch (error) {
       if (this.#steps.readsClock === this.#readsClock) throw error;

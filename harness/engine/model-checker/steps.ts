@@ -14,6 +14,7 @@ import type {
   MonitoredMoment,
   UntimedEvent,
   StateMonitor,
+  TimerFilter,
 } from './exploration.ts';
 import { saveFields, TooLarge } from './fields.ts';
 import { Identities } from './identities.ts';
@@ -86,19 +87,21 @@ export class StepRunner {
   runs = 0;
   /** An evenly spaced sample of the steps that were run, for `checkPurity`. */
   remembered: Remembered[] = [];
-  /** The shortest time that each timer was set to. */
-  readonly timersSet = new Map<string, number>();
-  readonly #freeTimers: Exploration['freeTimers'];
+  /** Set once a handler sets a timer for the model's `deferredWork`. */
+  defersWork = false;
+  readonly #isDeferred: TimerFilter | undefined;
+  readonly #freeTimers: TimerFilter | undefined;
   readonly #sandboxes: readonly StepWorld[];
   /** Caches the identity of each saved disk, because most steps leave the disk as it was. */
   readonly #disks = new WeakMap<SavedDisk, number>();
   readonly #watches: (event: UntimedEvent) => boolean;
 
   constructor(
-    { processes, clients, calls = {}, freeTimers }: Exploration<never>,
+    { processes, clients, calls = {}, freeTimers, deferredWork }: Exploration<never>,
     watches: (kind: UntimedEvent['kind']) => boolean,
   ) {
     this.#freeTimers = freeTimers;
+    this.#isDeferred = deferredWork?.isDeferred;
     this.#watches = ({ kind }) => watches(kind);
     this.#watched.numberOf(this.identities.of([]), () => []);
     const makers = Object.entries({ ...processes, ...clients });
@@ -269,9 +272,11 @@ export class StepRunner {
 
   #resultOf(sandbox: StepWorld, calls: number, maxParts?: number): StepResult {
     const { index, sent, happened, effects } = sandbox;
-    for (const event of happened)
-      if (event.kind === 'timer-set' && !(this.timersSet.get(event.timer)! <= event.ms))
-        this.timersSet.set(event.timer, event.ms);
+    const isDeferred = this.#isDeferred;
+    if (isDeferred !== undefined)
+      this.defersWork ||= happened.some(
+        (it) => it.kind === 'timer-set' && isDeferred(it.timer, it.ms),
+      );
     const sends = sent.map(({ to, message }) => this.envelope(index, to, message));
     const local = this.#intern(sandbox.local(calls), maxParts);
     sandbox.isAt(this.locals[local] as Local);
