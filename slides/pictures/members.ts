@@ -44,6 +44,24 @@ export const members: Readonly<Record<string, string>> = {
     ],
     labels: [[576, 420, '✓ Both need s2, which only votes once.']],
   }),
+  'separate-majorities': diagram({
+    shapes: { 'entry 3': 'burst' },
+    figures: lineUp(180, [130, 1022], {
+      s1: '[entry 3]',
+      s2: '[entry 3]',
+      s3: 'votes for s4',
+      s4: { is: 'leader', below: 'wins term 3' },
+    }),
+    groups: [
+      { around: ['s1', 's2'], value: 'entry 3', says: '2 of s1’s list {s1 s2 s3}' },
+      { around: ['s3', 's4'], says: '2 of s4’s list {s2 s3 s4}' },
+    ],
+    labels: [
+      [279, 60, 's1 has removed s4'],
+      [873, 60, 's4 has removed s1'],
+      [576, 420, '✗ Entry 3 is committed, but the new leader lacks it.'],
+    ],
+  }),
   'no-op-first': diagram({
     shapes,
     figures: {
