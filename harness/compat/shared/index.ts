@@ -23,6 +23,8 @@ export * from './raft-fixture.ts';
 export * from './raft-stage.ts';
 export * from './register-fixture.ts';
 export * from './register-game.ts';
+export * from './register-lab/outcome.ts';
+export * from './register-lab/workload.ts';
 export * from './register-stage.ts';
 export * from './replication-lab.ts';
 export * from '../../../exercises/shared/versions.ts';

@@ -23,6 +23,11 @@ test.each(['stall', 'stall/cut:', 'stall/cut:a-c,b-c/run-2/mine', 'free/mode:r%3
   },
 );
 
+test('a lab that has only one run now opens a link to another run without a sentence', () => {
+  const { place, notice } = parseLabPath({ ...lab, seeds: [1] }, 'stall/cut:a-c/run-5/mine');
+  expect([formatLabPath(lab, place), notice]).toEqual(['stall/cut:a-c/mine', '']);
+});
+
 test.each([
   ['gone/cut:a-c', 'gone', 'free/cut:a-c'],
   ['stall/cut:a-z/mine', 'cut:a-z', 'stall/mine'],

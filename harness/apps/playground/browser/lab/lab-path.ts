@@ -64,6 +64,8 @@ function parsePart(
   if (part === MY_CODE) return { isMine: true };
   const seed = lab.seeds.find((each) => part === `run-${each}`);
   if (seed !== undefined) return { seed };
+  // A link may be from a release in which this lab had several runs.
+  if (lab.seeds.length === 1 && /^run-[2-5]$/.test(part)) return {};
   const [, name = '', text = ''] = /^(.*?):(.*)$/.exec(part) ?? [];
   // Changing a fixed control would win a question without answering it.
   if (!(question?.free ?? Object.keys(lab.controls)).includes(name)) return undefined;

@@ -1,8 +1,8 @@
-// The requests in the labs of exercises 02 and 08, and the history that they leave.
-import type { Operation } from '../../../harness/engine/linearizability/history.ts';
-import type { Process, ProcessId } from '../../../harness/engine/simulator/process.ts';
-import type { Simulation } from '../../../harness/engine/simulator/simulation.ts';
-import { RUN_MS } from './network.ts';
+// The requests in people's copies of the labs 02 and 08 of 0.14.0, and the history that they leave.
+import type { Operation } from '../../../engine/linearizability/history.ts';
+import type { Process, ProcessId } from '../../../engine/simulator/process.ts';
+import type { Simulation } from '../../../engine/simulator/simulation.ts';
+import { RUN_MS } from '../../../../exercises/shared/register-lab/network.ts';
 
 /** The time between two turns of the same client. */
 const ROUND_MS = 250;
@@ -27,23 +27,11 @@ interface Turns<Client> {
   write(client: Client, value: number): void;
 }
 
-/** A request of a script. It begins at `atMs`, but no sooner than `afterMs` after the request before it has ended. */
-export interface ScriptedRequest {
-  readonly client: ProcessId;
-  readonly op: 'read' | 'write';
-  readonly atMs?: number;
-  readonly afterMs?: number;
-  /** Set if it doesn't wait for the request before it. */
-  readonly overlaps?: true;
-}
-
 /** Lets clients take turns at reading, and at writing 1, 2, 3 and so on. */
 export class RegisterWorkload {
   readonly #history: Operation[] = [];
   /** For each client that's waiting, the index of its operation in the history. */
   readonly #open = new Map<ProcessId, number>();
-  /** When each operation of the history was answered, or given up. */
-  readonly #endTimes: number[] = [];
 
   /** Takes each note of a client. Searching the trace for the notes would take longer than the run. */
   observe(client: ProcessId, atMs: number, about: unknown): void {
@@ -51,37 +39,7 @@ export class RegisterWorkload {
     const index = this.#open.get(client);
     if (index === undefined || !(responded || gaveUp)) return;
     this.#open.delete(client);
-    this.#endTimes[index] = atMs;
     if (responded) this.#history[index] = { ...this.#history[index]!, respondedAt: atMs, result };
-  }
-
-  /** When a client stopped waiting for an operation, if it ever did. */
-  findEndMs(operation: Operation): number | undefined {
-    return this.#endTimes[this.#history.indexOf(operation)];
-  }
-
-  /** Plays a few requests in order, so that a picture can show each of them. The writes are 1, 2, 3 and so on. */
-  playScript<Client extends Process<never>>(
-    world: Simulation<Client>,
-    script: readonly ScriptedRequest[],
-    { read, write }: Pick<Turns<Client>, 'read' | 'write'>,
-  ): readonly Operation[] {
-    let written = 0;
-    for (const [index, { client, op, atMs = 0, afterMs = 1, overlaps }] of script.entries()) {
-      const limitMs = overlaps || index === 0 ? 0 : world.nowMs + SETTLE_MS;
-      while (this.#endTimes[index - 1] === undefined && world.nowMs < limitMs) world.runFor(1);
-      const invokedAt = Math.max(atMs, (this.#endTimes[index - 1] ?? world.nowMs) + afterMs);
-      const argument = op === 'write' ? ++written : undefined;
-      world.callAt(invokedAt, client, 'is asked', (process) => {
-        this.#open.set(client, index);
-        this.#history[index] = { client, op, invokedAt, ...(argument && { argument }) };
-        if (argument) write(process, argument);
-        else read(process);
-      });
-      world.runFor(invokedAt - world.nowMs);
-    }
-    world.runFor(SETTLE_MS);
-    return this.#history;
   }
 
   /** Plays the whole run. A client that's still waiting skips a read, and puts off a write until its next turn. */

@@ -1,26 +1,33 @@
 // Draws a run like a map: the clients at the top and the bottom, their nodes between them, and the line in the middle.
 // A node's row has the colour of the value that it holds, so one sees the two sides drift apart.
 import type { LabArrow, LabLane, LabLook, LabMark, LabTimeline, Operation } from '#harness';
-import type { Crossing, Request, Run, Settings } from './run.ts';
-import { type Person, STORIES, type Story } from './stories.ts';
+import type { Person, Settings } from './stories.ts';
+import { type Crossing, NODES, type Request, type Run } from './story-run.ts';
 
 const LINE = 'the line';
 const NODE_HEIGHT = 0.5;
-const SHORT_WAIT_MS = 90;
-/** Carol's lane lies between two others, which leaves no room for notes. */
-const NOTE_PLACES = { Alice: 'above', Carol: undefined, Bob: 'below' } as const;
+/** The bar of a shorter wait would hide behind its token. */
+const MIN_BAR_MS = 10;
+const NOTE_PLACES = { Alice: 'above', Carol: 'above', Bob: 'below' } as const;
 /** Leaves room for the last token and its note. */
 const END_MARGIN = 1.04;
 
-export function drawRun(run: Run, { story: name, isCut, west }: Settings): LabTimeline {
-  const { near, far, requests } = run;
-  const story: Story = STORIES[name];
+export function drawRun(run: Run, { isCut, west, slowMs }: Settings): LabTimeline {
+  const { story, near, far, requests } = run;
   const untilMs = Math.max(story.axisMs, ...requests.map(({ endMs }) => END_MARGIN * endMs));
   const cut = { from: story.cut.from, to: Math.min(story.cut.to, untilMs) };
   const hasLine = far.length > 0;
   const hasCarol = requests.some(({ person }) => person === 'Carol');
   const labels = ['Alice', ...(hasCarol ? ['Carol'] : []), ...near, ...(hasLine ? [LINE] : [])];
   labels.push(...far, 'Bob');
+
+  const arrows = requests
+    .flatMap((each) => pickCrossings(each, run))
+    .map((each) => drawWay(each, labels));
+  const busyTimes = [
+    ...requests.map(({ endMs }) => endMs),
+    ...arrows.flatMap(({ from, to }) => [from, to]),
+  ].toSorted((a, b) => a - b);
 
   const drawLane = (label: string): LabLane => {
     if (label === LINE) {
@@ -40,36 +47,42 @@ export function drawRun(run: Run, { story: name, isCut, west }: Settings): LabTi
     }
     const own = requests.filter(({ person }) => person === label);
     if (own[0] === undefined)
-      return { label, height: NODE_HEIGHT, marks: drawValues(label, run, story, untilMs) };
+      return { label, height: NODE_HEIGHT, marks: drawValues(label, run, untilMs, busyTimes) };
     return {
       label,
       detail: west.includes(own[0].client) ? 'west' : 'east',
       smallPrint: 'detail',
-      height: label === 'Bob' ? 1.5 : 1,
-      marks: own.flatMap((each) => drawRequest(each, run, labels.indexOf(each.client), isCut)),
+      // Bob's note stands below him, and Carol's in the lower part of Alice's lane.
+      height: label === 'Bob' || (label === 'Alice' && hasCarol) ? 1.5 : 1,
+      marks: own.flatMap((each) => drawRequest(each, run, labels, isCut)),
     };
   };
   return {
     untilMs,
     fault: isCut && hasLine ? { ...cut, label: '' } : undefined,
     lanes: labels.map(drawLane),
-    arrows: requests
-      .flatMap((each) => pickCrossings(each, run))
-      .map((each) => drawWay(each, labels)),
+    arrows,
     legend: [
-      ['first', 'the value that a node holds'],
-      ['hollow', 'a client waits'],
-      ['leads', 'a message across the line', 'arrow'],
+      ['first', story.showsVersions ? 'a node’s value (and version)' : 'a node’s value'],
+      ['leads', slowMs > 0 ? 'a message, slow from n1' : 'a message', 'arrow'],
+      ...(requests.some(lacksMajority) ? [['risky', 'no majority replies'] as const] : []),
+      ...(requests.some(hasWaited) ? [['hollow', 'waits for replies'] as const] : []),
     ],
   };
 }
+
+const countReached = ({ repliers }: Request) => Math.max(1, repliers.length);
+const lacksMajority = (request: Request) =>
+  request.respondedAt === undefined && countReached(request) < NODES.length / 2;
+const hasWaited = ({ invokedAt, respondedAt = invokedAt }: Request) =>
+  respondedAt - invokedAt >= MIN_BAR_MS;
 
 /** The clients count from 1, so the initial null is shown as 0. */
 const showValue = ({ op, argument, result }: Operation) =>
   `${(op === 'write' ? argument : result) ?? 0}`;
 
 function lookOf(value: unknown): LabLook {
-  return (['first', 'second', 'third'] as const)[Number(value) - 1] ?? 'faint';
+  return (['first', 'second', 'third'] as const)[(Number(value) - 1) % 3] ?? 'faint';
 }
 
 export function describeRequest(request: Request, { requests }: Run): string {
@@ -85,9 +98,9 @@ export function describeRequest(request: Request, { requests }: Run): string {
 /** The nodes of a side are only a ms apart, so the values are written on just one of them. */
 function drawValues(
   node: string,
-  { near, far, copies }: Run,
-  story: Story,
+  { story, near, far, copies }: Run,
   untilMs: number,
+  busyTimes: readonly number[],
 ): LabMark[] {
   const hasWords = [near, far.toReversed()].some(
     (side) => node === side[Math.floor(side.length / 2)],
@@ -97,50 +110,68 @@ function drawValues(
     ...copies.filter((each) => each.node === node && each.atMs < untilMs),
   ];
   return held.map(({ atMs, value, version }, nth) => {
-    const detail = version ? `, version ${version.counter}.${version.writer}` : '';
+    const stamp = version && `${version.counter}.${version.writer}`;
+    const bar = { from: atMs, to: held[nth + 1]?.atMs ?? untilMs };
     return {
-      from: atMs,
-      to: held[nth + 1]?.atMs ?? untilMs,
+      ...bar,
+      textWithin: findLongestGap(bar, busyTimes),
       look: lookOf(value),
       isFlat: true,
-      text: hasWords ? `${value}${story.showsVersions ? detail : ''}` : '',
-      says: `${node} holds ${value}${detail}.`,
+      text: hasWords ? `${value}${story.showsVersions && stamp ? ` (${stamp})` : ''}` : '',
+      says: `${node} holds ${value}${stamp ? `, with version ${stamp}` : ''}.`,
     };
   });
 }
 
-/** A bar for the wait, and a token for its end, whose stem leads to the node that was asked. */
+/** The longest part of a bar in which no stem or arrow begins or ends. The times are sorted. */
+function findLongestGap({ from, to }: Pick<LabMark, 'from' | 'to'>, busyTimes: readonly number[]) {
+  const edges = [from, ...busyTimes.filter((ms) => from < ms && ms < to), to];
+  return edges
+    .slice(1)
+    .map((end, nth) => ({ from: edges[nth]!, to: end }))
+    .reduce((longest, gap) => (gap.to - gap.from > longest.to - longest.from ? gap : longest));
+}
+
+/** A bar for the wait, and a token for its end, whose stem leads to the nodes that replied on the client's side. */
 function drawRequest(
   request: Request,
   run: Run,
-  nodeLane: number,
+  labels: readonly string[],
   isCut: boolean,
 ): readonly LabMark[] {
-  const { person, op, invokedAt, endMs, respondedAt, argument, missed } = request;
+  const { person, client, op, invokedAt, endMs, respondedAt, argument, missed, repliers } = request;
+  const side = run.near.includes(client) ? run.near : run.far;
+  const asked = side.filter((id) => id === client || repliers.includes(id));
   const token = {
     from: endMs,
     to: endMs,
     shape: op === 'write' ? 'square' : 'round',
-    stops: [nodeLane],
+    stops: asked.map((id) => labels.indexOf(id)),
     text: showValue(request),
     says: describeRequest(request, run),
   } as const;
-  const place = NOTE_PLACES[person];
-  const note = (text: string) => place && { text, place };
+  const note = (text: string) => ({ text, place: NOTE_PLACES[person] });
   const wait = (look: LabLook, text: string): LabMark[] =>
-    endMs > invokedAt ? [{ from: invokedAt, to: endMs, look, text, isTokenAtEnd: true }] : [];
-  if (respondedAt === undefined)
+    endMs - invokedAt >= MIN_BAR_MS
+      ? [{ from: invokedAt, to: endMs, look, text, isTokenAtEnd: true }]
+      : [];
+  if (respondedAt === undefined) {
+    const why = lacksMajority(request)
+      ? `only ${countReached(request)} of ${NODES.length}`
+      : 'waits';
     return [
-      ...wait('risky', op === 'write' ? `writing ${argument}…` : 'reading…'),
+      ...wait('risky', `${op}: ${why}`),
       { ...token, look: 'bad', text: '?', note: note('no answer') },
     ];
+  }
   const look = op === 'write' ? lookOf(argument) : missed ? 'bad' : 'good';
-  // Without a cut, a read's wait is the point, so even one that's too short for a bar gets its figure.
-  const time =
-    op === 'read' && !isCut && endMs - invokedAt < SHORT_WAIT_MS ? `, ${endMs - invokedAt} ms` : '';
+  const time = `${endMs - invokedAt} ms`;
+  // Without a cut, a read's wait is the point, so its figure goes into the note, which also fits on a phone.
+  const isTimed = op === 'read' && !isCut;
+  const says = isTimed ? `reads in ${time}` : `${op}s`;
   return [
-    ...wait('hollow', `${endMs - invokedAt} ms`),
-    { ...token, look, note: note(missed ? 'old value' : `${op}s${time}`) },
+    ...wait('hollow', isTimed ? '' : time),
+    { ...token, look, note: note(missed ? 'old value' : says) },
   ];
 }
 

@@ -1,25 +1,15 @@
 // One run of the lab: five nodes at two sites serve a few requests in one mode.
 import { type Operation, simulate } from '#harness';
 import { connectSites } from '../../../shared/register-lab/network.ts';
+import { type EndedOperation, RegisterScript } from '../../../shared/register-lab/script.ts';
 import { findStaleReads } from '../../../shared/register-lab/stale-reads.ts';
-import { RegisterWorkload } from '../../../shared/register-lab/workload.ts';
 import type * as attempts from '../../cap-lab.ts';
-import { type Person, STORIES, type StoryName } from './stories.ts';
+import { chooseStory, type Person, type Settings, type Story } from './stories.ts';
 
 export type Attempt = Pick<typeof attempts, 'Node'>;
 
-export interface Settings {
-  readonly west: readonly string[];
-  readonly mode: attempts.Mode;
-  readonly story: StoryName;
-  readonly distanceMs: number;
-  /** The extra time that n1's messages take to the other side. */
-  readonly slowMs: number;
-  readonly timeoutMs: number;
-  readonly isCut: boolean;
-}
-
 export interface Run {
+  readonly story: Story;
   /** The nodes on n1's side, beginning with n1, and those on the other. */
   readonly near: readonly string[];
   readonly far: readonly string[];
@@ -28,10 +18,10 @@ export interface Run {
   readonly crossings: readonly Crossing[];
 }
 
-export interface Request extends Operation {
+export interface Request extends EndedOperation {
   readonly person: Person;
-  /** When the client got its answer, or the node gave up. */
-  readonly endMs: number;
+  /** The nodes that replied before it ended. If there are any, the client's own node is among them. */
+  readonly repliers: readonly string[];
   /** For a stale read, an earlier operation with a newer value. */
   readonly missed: Operation | undefined;
 }
@@ -57,18 +47,20 @@ export const NODES = ['n1', 'n2', 'n3', 'n4', 'n5'];
 
 export function play({ Node }: Attempt, settings: Settings): Run {
   const { west, mode, timeoutMs, isCut, distanceMs, slowMs } = settings;
-  const { script, cut } = STORIES[settings.story];
+  const story = chooseStory(settings);
+  const { script, cut } = story;
   const near = NODES.filter((id) => west.includes(id) === west.includes('n1'));
   const far = NODES.filter((id) => !near.includes(id));
   const nodeOf = { Alice: 'n1', Carol: [...near, ...far][1]!, Bob: [...near, ...far].at(-1)! };
   const crossingMs = (from: string) => distanceMs + (from === 'n1' ? slowMs : 0);
-  const workload = new RegisterWorkload();
+  const player = new RegisterScript();
+  const replies: { from: string; to: string; atMs: number }[] = [];
   const copies: Copy[] = [];
   const crossings: Crossing[] = [];
 
   class WatchedNode extends Node {
     protected override note(text: string, about?: unknown): void {
-      workload.observe(this.id, this.now(), about);
+      player.observe(this.id, this.now(), about);
       super.note(text, about);
     }
 
@@ -91,6 +83,8 @@ export function play({ Node }: Attempt, settings: Settings): Run {
       for (const each of crossings)
         if (each.from === from && each.to === this.id && each.dueMs === this.now())
           each.isLost = false;
+      if (message.type === 'fetched' || message.type === 'stored')
+        replies.push({ from, to: this.id, atMs: this.now() });
       super.receive(message, from);
     }
 
@@ -103,17 +97,21 @@ export function play({ Node }: Attempt, settings: Settings): Run {
     processes: Object.fromEntries(NODES.map((id) => [id, WatchedNode])),
     ...connectSites({ west: near, east: far, isCut }, crossingMs, cut),
   });
-  const history = workload.playScript(
+  const history = player.play(
     world,
     script.map((each) => ({ ...each, client: nodeOf[each.client] })),
     { read: (node) => node.read(mode), write: (node, value) => node.write(mode, value) },
   );
   const stale = findStaleReads(history);
+  const findRepliers = ({ client, invokedAt, endMs }: EndedOperation) =>
+    replies
+      .filter(({ to, atMs }) => to === client && invokedAt < atMs && atMs <= endMs)
+      .flatMap(({ from }) => [client, from]);
   const requests = history.map((operation, nth) => ({
     ...operation,
     person: script[nth]!.client,
-    endMs: workload.findEndMs(operation) ?? operation.invokedAt + timeoutMs,
+    repliers: [...new Set(findRepliers(operation))],
     missed: stale.get(operation),
   }));
-  return { near, far, requests, copies, crossings };
+  return { story, near, far, requests, copies, crossings };
 }

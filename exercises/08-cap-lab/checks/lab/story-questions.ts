@@ -1,7 +1,8 @@
 // The lab's questions, with their answers.
 import type { LabQuestion } from '#harness';
 import type { Facts } from './outcome.ts';
-import { NODES, type Settings } from './run.ts';
+import type { Settings } from './stories.ts';
+import { NODES } from './story-run.ts';
 
 const FAST_MS = 10;
 /** No request takes this long without a cut, so a mode can't avoid stale reads by giving up. */
@@ -19,7 +20,7 @@ export const questions: readonly LabQuestion<Settings, Facts>[] = [
   {
     id: 'available',
     question: 'Can every node keep answering while the line is cut?',
-    start: {},
+    start: { heals: false },
     free: ['west', 'mode'],
     goals: ({ settings, facts }) => ({
       ...spread(settings),
@@ -37,7 +38,7 @@ export const questions: readonly LabQuestion<Settings, Facts>[] = [
   {
     id: 'both',
     question: 'Can you keep all those answers, and have none of them stale?',
-    start: { mode: 'local' },
+    start: { mode: 'local', heals: false },
     free: ['west', 'mode', 'distanceMs'],
     goals: ({ settings, facts }) => ({
       ...spread(settings),
@@ -80,9 +81,9 @@ export const questions: readonly LabQuestion<Settings, Facts>[] = [
     question: 'Can you catch the mode “quorum” giving a stale answer?',
     start: {
       mode: 'quorum',
-      story: 'read, read',
       isCut: false,
       distanceMs: 10,
+      slowMs: 10,
       timeoutMs: LONG_TIMEOUT_MS,
     },
     free: ['mode', 'distanceMs', 'slowMs'],

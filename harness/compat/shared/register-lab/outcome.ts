@@ -1,11 +1,15 @@
-// What the labs of exercises 02 and 08 show of a history: a lane for each client, three figures and a summary.
-import type { Operation } from '../../../harness/engine/linearizability/history.ts';
-import type { ProcessId } from '../../../harness/engine/simulator/process.ts';
-import type { LabOutcome } from '../../../harness/teaching/lab/interactive-lab.ts';
-import type { LabMark, LabTimeline } from '../../../harness/teaching/lab/lab-timeline.ts';
-import { quantile } from '../../../harness/teaching/lab/quantile.ts';
-import { CUT, RUN_MS, type TwoSites } from './network.ts';
-import { endOf, type findStaleReads, valueIn } from './stale-reads.ts';
+// What people's copies of the labs 02 and 08 of 0.14.0 show of a history: a lane for each client, three figures and a summary.
+import type { Operation } from '../../../engine/linearizability/history.ts';
+import type { ProcessId } from '../../../engine/simulator/process.ts';
+import type { LabOutcome } from '../../../teaching/lab/interactive-lab.ts';
+import type { LabMark, LabTimeline } from '../../../teaching/lab/lab-timeline.ts';
+import { quantile } from '../../../teaching/lab/quantile.ts';
+import { CUT, RUN_MS, type TwoSites } from '../../../../exercises/shared/register-lab/network.ts';
+import {
+  endOf,
+  type findStaleReads,
+  valueIn,
+} from '../../../../exercises/shared/register-lab/stale-reads.ts';
 
 type StaleReads = ReturnType<typeof findStaleReads>;
 
