@@ -5,7 +5,7 @@ import type { Person, Settings } from './stories.ts';
 import { type Crossing, NODES, type Request, type Run } from './story-run.ts';
 
 const LINE = 'the line';
-const NODE_HEIGHT = 0.5;
+const NODE_HEIGHT = 0.55;
 /** The bar of a shorter wait would hide behind its token. */
 const MIN_BAR_MS = 10;
 const NOTE_PLACES = { Alice: 'above', Carol: 'above', Bob: 'below' } as const;
@@ -24,10 +24,15 @@ export function drawRun(run: Run, { isCut, west, slowMs }: Settings): LabTimelin
   const arrows = requests
     .flatMap((each) => pickCrossings(each, run))
     .map((each) => drawWay(each, labels));
-  const busyTimes = [
-    ...requests.map(({ endMs }) => endMs),
-    ...arrows.flatMap(({ from, to }) => [from, to]),
-  ].toSorted((a, b) => a - b);
+  /** When a stem or an arrow touches a node's row. */
+  const listBusyTimes = (node: string) => {
+    const lane = labels.indexOf(node);
+    const stems = requests.filter(({ client }) => near.includes(client) === near.includes(node));
+    const passing = arrows.filter(
+      ({ fromLane, toLane }) => (fromLane - lane) * (toLane - lane) <= 0,
+    );
+    return [...stems.map(({ endMs }) => endMs), ...passing.flatMap(({ from, to }) => [from, to])];
+  };
 
   const drawLane = (label: string): LabLane => {
     if (label === LINE) {
@@ -41,19 +46,23 @@ export function drawRun(run: Run, { isCut, west, slowMs }: Settings): LabTimelin
         label: '',
         detail: LINE,
         smallPrint: 'detail',
-        height: 0.9,
+        height: hasCarol ? 0.5 : 0.9,
         marks: isCut ? [wall] : [],
       };
     }
     const own = requests.filter(({ person }) => person === label);
     if (own[0] === undefined)
-      return { label, height: NODE_HEIGHT, marks: drawValues(label, run, untilMs, busyTimes) };
+      return {
+        label,
+        height: NODE_HEIGHT,
+        marks: drawValues(label, run, untilMs, listBusyTimes(label)),
+      };
     return {
       label,
       detail: west.includes(own[0].client) ? 'west' : 'east',
       smallPrint: 'detail',
       // Bob's note stands below him, and Carol's in the lower part of Alice's lane.
-      height: label === 'Bob' || (label === 'Alice' && hasCarol) ? 1.5 : 1,
+      height: label === 'Bob' ? 1.7 : label === 'Alice' && hasCarol ? 1.5 : 1,
       marks: own.flatMap((each) => drawRequest(each, run, labels, isCut)),
     };
   };
@@ -123,9 +132,11 @@ function drawValues(
   });
 }
 
-/** The longest part of a bar in which no stem or arrow begins or ends. The times are sorted. */
+/** The longest part of a bar in which no stem or arrow begins or ends. */
 function findLongestGap({ from, to }: Pick<LabMark, 'from' | 'to'>, busyTimes: readonly number[]) {
-  const edges = [from, ...busyTimes.filter((ms) => from < ms && ms < to), to];
+  const edges = [from, ...busyTimes.filter((ms) => from < ms && ms < to), to].toSorted(
+    (a, b) => a - b,
+  );
   return edges
     .slice(1)
     .map((end, nth) => ({ from: edges[nth]!, to: end }))
