@@ -67,6 +67,23 @@ function withinBudget(run: Scenario): void {
   }
 }
 
+/** Lets every request succeed for so many minutes, and returns the number of retries in the outage that follows. */
+function retriesAfterSaving(minutes: number): number {
+  const rows = [`quiet minutes, ${minutes} of them`, 'calm for 1 s', 'outage for 6 s'];
+  const { seconds } = playScenario('client', rows, [withinBudget]);
+  return seconds.reduce((sum, { retries }) => sum + retries, 0);
+}
+
+/**
+ * In two hours, even the slowest earner that passes `lost-message` saves up for a storm. They take long to play for a
+ * client that keeps a list of its requests, so only one whose savings are still growing gets them.
+ */
+function savesUp(): void {
+  const growth = retriesAfterSaving(10) - retriesAfterSaving(3);
+  // A few retries more or less can be chance.
+  if (growth > 5) retriesAfterSaving(120);
+}
+
 example(
   'budget',
   'While most tries fail, retries add little to the load.',
@@ -80,11 +97,11 @@ example(
     calm for 2 s
     refusals for 5 s`,
   ),
+  savesUp,
   scenario(
     'client',
     [withinBudget],
     `
-    quiet minutes, 10 of them         every request succeeds, so there's time to save up
     calm for 1 s
     outage for 4 s
     hours pass, 24 of them

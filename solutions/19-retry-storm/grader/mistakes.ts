@@ -94,7 +94,6 @@ export default mistakes({
   'retries only once': {
     edit: [SPENDS, 'return failure.tries < 2;'],
     breaks: 'recovers',
-    bet: 'Drop the budget, and let each request retry only once. Which guarantee does that break?',
     lesson:
       'A limit for each request multiplies the load, here by two. The server only has room for a quarter more.',
   },
@@ -121,7 +120,6 @@ export default mistakes({
   'saves tokens without a limit': {
     edit: [EARNS, 'this.tokens += TOKENS_PER_SUCCESS;'],
     breaks: 'budget',
-    bet: 'Let the client save up as many retries as it earns. It did earn them, after all. Which guarantee does that break?',
     lesson:
       "A calm day pays for a long storm. A budget has to be about the recent past. The first text of gRPC's design didn't say so.",
   },
@@ -129,6 +127,28 @@ export default mistakes({
     edit: [EARNS, 'this.tokens += 0.02;'],
     breaks: 'budget',
     lesson: 'Earning less only means that it takes longer to save up for a storm.',
+  },
+  'saves very slowly without a limit, and refunds a retry that succeeds': {
+    edit: [EARNS, 'this.tokens += tries > 1 ? 1 : 0.001;'],
+    breaks: 'budget',
+    breaksNoOther: true,
+    lesson:
+      'The refunds pay for lost messages, so it can afford to earn next to nothing. An hour of calm still pays for a storm.',
+  },
+  'saves without a limit, and waits nearly two seconds before a retry': {
+    edit: [
+      [EARNS, 'this.tokens += TOKENS_PER_SUCCESS;'],
+      [JITTER, 'return Math.min(30_000, 1_000 * 2 ** tries) - 200 * this.random();'],
+    ],
+    breaks: 'budget',
+    breaksNoOther: true,
+    lesson: 'Long waits only make the storm begin a few seconds later.',
+  },
+  'saves without a limit, but too slowly to pay for lost messages': {
+    edit: [EARNS, 'this.tokens += 0.0001;'],
+    breaks: 'lost-message',
+    lesson:
+      "Earning less doesn't replace a limit. If one message in 50 is lost, 50 successes have to pay for a retry.",
   },
   'earns a whole retry with each success': {
     edit: ['const TOKENS_PER_SUCCESS = 0.1;', 'const TOKENS_PER_SUCCESS = 1;'],
@@ -139,6 +159,7 @@ export default mistakes({
   'retries a refusal for free': {
     edit: [SPENDS, `if (failure.reason === 'refused') return true;\n    ${SPENDS}`],
     breaks: 'budget',
+    bet: 'A refusal takes the server no time, so retry it without spending a token. Which guarantee does that break?',
     lesson:
       "A refusal says that the server has too much to do. That's the worst moment to triple its load.",
   },
@@ -152,6 +173,7 @@ export default mistakes({
   'pays for retries that it denies': {
     edit: [SPENDS, 'this.tokens -= 1;\n    return this.tokens >= 0;'],
     breaks: 'lost-message',
+    bet: 'Take a token first, and then allow the retry unless the count is below zero. Which guarantee does that break?',
     lesson: 'An outage leaves a debt, which takes many times as long to pay off.',
   },
   'begins with an empty budget': {
@@ -180,7 +202,6 @@ export default mistakes({
     classic: true,
     edit: ['const doneAt = this.now() + workMs;', 'const doneAt = this.now();'],
     breaks: 'goodput',
-    bet: 'Skip a request only when its deadline has passed. Which guarantee does that break?',
     lesson:
       "Under overload, the oldest request that hasn't expired is about to. The server is busy all the time, and nearly every reply is a few ms late.",
   },
@@ -210,6 +231,7 @@ export default mistakes({
   'trusts deadlines to keep the queue short': {
     edit: [ADMITS, 'return this.now() + (this.queue.length + 1) * workMs <= request.deadline;'],
     breaks: 'bounded',
+    bet: 'Instead of counting the queue, admit exactly those requests that the server can finish in time. Which guarantee does that break?',
     lesson: "Clients choose their deadlines, and patient ones fill the server's memory.",
   },
   'has next to no queue': {
