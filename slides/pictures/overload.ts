@@ -52,7 +52,7 @@ export const overload: Readonly<Record<string, string>> = {
     }),
     arrows: [
       { from: 'client', to: 'server', says: 'a retry **costs a token**' },
-      { from: 'server', to: 'client', says: 'a success **earns part of one**' },
+      { from: 'server', to: 'client', says: 'a reply, **in time or too late**' },
     ],
   }),
   'load-and-capacity': drawLoadBars([
