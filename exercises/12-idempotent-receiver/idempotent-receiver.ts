@@ -11,7 +11,7 @@ export interface Request {
   readonly at: number;
 }
 
-/** No client repeats a request that has been in the log for longer than this, in ms. */
+/** Long enough to remember a request, in ms. Clients stop repeating one after half of that. */
 export const sessionMs = 1_000;
 
 /** An account. Every server has a copy of it. */
@@ -24,14 +24,14 @@ export abstract class Account extends Process {
     balance: 0,
   };
 
-  /** TODO 1: every server calls this for every request in the log. Returns the reply. */
+  /** TODO 1: every server calls this for each request or copy in the log. Returns the reply. */
   handle({ client, seq, command, at }: Request): number {
-    return todo('1', 'carry out the request, and return the reply');
+    return todo('1', 'count the request once, and give every copy the same reply');
   }
 
   /** TODO 2: runs about once a second, just before `handle`, with the `at` of that request. */
   expire(at: number): void {
-    todo('2', 'forget the requests that no client repeats any more');
+    todo('2', 'keep the state from growing, but do not forget too soon');
   }
 
   // ── Nothing to write below this line ───────────────────────────────────────────────────────────

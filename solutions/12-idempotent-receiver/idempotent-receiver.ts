@@ -11,7 +11,7 @@ export interface Request {
   readonly at: number;
 }
 
-/** No client repeats a request that has been in the log for longer than this, in ms. */
+/** Long enough to remember a request, in ms. Clients stop repeating one after half of that. */
 export const sessionMs = 1_000;
 
 interface Done {
@@ -31,9 +31,9 @@ export abstract class Account extends Process {
     done: {} as Record<string, Done>, // private
   };
 
-  /** TODO 1: every server calls this for every request in the log. Returns the reply. */
+  /** TODO 1: every server calls this for each request or copy in the log. Returns the reply. */
   handle({ client, seq, command, at }: Request): number {
-    // Step 1: carry out the request, and return the reply
+    // Step 1: count the request once, and give every copy the same reply
     const request = `${client} ${seq}`;
     const before = this.state.done[request];
     if (before !== undefined) return before.reply;
@@ -44,7 +44,7 @@ export abstract class Account extends Process {
 
   /** TODO 2: runs about once a second, just before `handle`, with the `at` of that request. */
   expire(at: number): void {
-    // Step 2: forget the requests that no client repeats any more
+    // Step 2: keep the state from growing, but do not forget too soon
     for (const [request, done] of Object.entries(this.state.done)) {
       if (at - done.at > sessionMs) delete this.state.done[request];
     }

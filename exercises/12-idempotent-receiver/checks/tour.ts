@@ -70,7 +70,7 @@ export const tour: Tour<Server | Log | Client, Message> = {
     isTold(10);
     scene(
       'recovery',
-      "But s2 remembers Alice's request 1. It adds nothing, and only repeats the reply. She has asked twice, and paid once.",
+      "But s2 recognises Alice's request 1. It adds nothing, and only replies. She has asked twice, and paid once.",
     );
 
     world.restart('s1');

@@ -32,7 +32,7 @@ export default mistakes({
       rank: 1,
       step: 1,
       flaw: 'A server carries out a request again each time it arrives.',
-      rule: 'A server answers a repeated request with its saved reply and changes nothing, because a client that hears no reply has to ask again.',
+      rule: 'A server recognises a repeated request and changes nothing, because a client that hears no reply has to ask again.',
       hint: 'A server carries out a request once it comes back from the log. What would Alice do if she never got the reply?',
       win: [...S1_TAKES_A_PAYMENT, 'alice repeats request 1 at s1', ...S1_TAKES_THE_NEXT_REQUEST],
     },
@@ -403,7 +403,7 @@ export default mistakes({
     classic: true,
     edit: ['if (at - done.at > sessionMs)', 'if (this.now() - done.at > sessionMs)'],
     breaks: 'same-time',
-    bet: "In step 2, compare with `this.now()` instead of the log's time. Clocks are only a little off, aren't they?",
+    bet: "In step 2, let each server forget a request when it's a second old by `this.now()`. Clocks are only a little off, aren't they?",
     lesson:
       'Each server forgets at another place in the log. If a retry comes in between, one of them carries it out again, and their balances differ for good.',
   },
