@@ -57,8 +57,8 @@ export function showTask(state: State): void {
 
 /** Tells somebody who began with an older stub which code is now given, and which steps have other numbers. */
 function showStubChanges(state: State): void {
-  const { summary = '', code = [] } = stubChangesOf(state) ?? {};
-  element('stub-changes').hidden = summary === '' || (code.length === 0 && isAllGreen(state));
+  const { summary = '', code = [], outlastsGreen } = stubChangesOf(state) ?? {};
+  element('stub-changes').hidden = summary === '' || (!outlastsGreen && isAllGreen(state));
   fill(
     'stub-changes',
     code.length === 0
@@ -104,8 +104,11 @@ function showWhole({ exercise, text, isWithoutSteps }: State): void {
 function showPage(state: State, page: TaskPage): void {
   const pages = pagesOf(state.exercise);
   const left = stepsLeft(state).map((step) => Number.parseInt(step));
-  const isDone = ({ step, isPuzzle }: TaskPage) =>
-    !isPuzzle && !left.includes(step) && goalOf(state, step).open === undefined;
+  const isDone = (it: TaskPage) => {
+    const { all, open } = goalOfPage(state, it);
+    if (it.isPuzzle) return all.length > 0 && open === undefined;
+    return !left.includes(it.step) && open === undefined;
+  };
   fill(
     'steps',
     pages.map(
@@ -131,13 +134,11 @@ function showPage(state: State, page: TaskPage): void {
   fill('lesson', toHtml(page.blocks));
   fill(
     'goal',
-    page.isPuzzle
-      ? ''
-      : goalCard(
-          state,
-          page.step,
-          left.find((step) => step < page.step),
-        ),
+    goalCard(
+      state,
+      page,
+      left.find((step) => step < page.step),
+    ),
   );
   fill('asides', page.asides);
   const [next, button] = [pages[pages.indexOf(page) + 1], element('next-step')];
@@ -147,9 +148,24 @@ function showPage(state: State, page: TaskPage): void {
   fill(button, [next?.isPuzzle ? 'Puzzle' : `Step ${next?.step}`, ICONS.next]);
 }
 
+/**
+ * The guarantees that a page works towards. A puzzle usually has none. But if it opens by saying that one of its step's
+ * guarantees is green and a later one is red, it takes over from that one on, so that the step needn't wait for it.
+ */
+function goalOfPage(state: State, { step, isPuzzle }: TaskPage) {
+  const { lastStep, all: ofStep } = goalOf(state, step);
+  const puzzle = pagesOf(state.exercise).find((it) => it.isPuzzle && it.step === step);
+  const opening = puzzle?.blocks[0]?.textContent.replaceAll(/\s+/g, ' ') ?? '';
+  const red = ofStep.findIndex(({ id }) => opening.includes(`green, but ${id} is red`));
+  const split = red > 0 && lastStep === step ? red : ofStep.length;
+  const all = isPuzzle ? ofStep.slice(split) : ofStep.slice(0, split);
+  return { lastStep, all, open: all.find(({ id }) => state.outcomes.get(id)?.verdict !== 'holds') };
+}
+
 /** Says which test judges a step. `skipped` is an earlier step that isn't written yet. */
-function goalCard(state: State, step: number, skipped: number | undefined): Html | '' {
-  const { lastStep, all, open } = goalOf(state, step);
+function goalCard(state: State, page: TaskPage, skipped: number | undefined): Html | '' {
+  const { step } = page;
+  const { lastStep, all, open } = goalOfPage(state, page);
   const goal = open ?? all[0];
   if (goal === undefined) return '';
   const green = html`<code>${goal.id}</code>
