@@ -16,7 +16,7 @@ export const JOINED_STEPS: readonly JoinedSteps[] = [
     into: 'Database.mayCommit',
     parts: ['Database.hasWriteConflict', 'Database.hasReadConflict'],
     advice:
-      "Leave mayCommit as it is: the rule for snapshot isolation goes into TODO 4, and the puzzle's into TODO 5. Both return true to refuse a commit, where the task returns false.",
+      "Leave mayCommit as it is: the rule for snapshot isolation goes into TODO 4, and the puzzle's into TODO 5. Both return true to refuse a commit, so swap true and false when you follow the task.",
   },
 ];
 

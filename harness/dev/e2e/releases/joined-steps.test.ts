@@ -35,7 +35,11 @@ describe.runIf(solved)('an attempt at 24 with five steps', () => {
         (await command([...args, '--from', from])).stdout.replaceAll(/\s+/g, ' ');
       const tested = await printedBy('test', '24');
       expect(tested).toContain(` ${points} of 100 points`);
-      for (const screen of [tested, await printedBy('hint', '24'), await printedBy('diff', '24', '--steps')]) {
+      for (const screen of [
+        tested,
+        await printedBy('hint', '24'),
+        await printedBy('diff', '24', '--steps'),
+      ]) {
         expect(screen).toContain(MAPPING);
         expect(screen).toContain(advice);
       }
