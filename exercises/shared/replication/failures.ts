@@ -1,4 +1,4 @@
-// The failures that the labs of exercises 11 and 26 put three replicas through.
+// The failures that the lab of exercise 26 puts three replicas through.
 import type { FaultPlan } from '../../../harness/engine/faults/plan.ts';
 import type { ProcessId } from '../../../harness/engine/simulator/process.ts';
 import type { LabControl } from '../../../harness/teaching/lab/controls.ts';

@@ -1,4 +1,4 @@
-// What the labs of exercises 11 and 26 measure and say about a run.
+// What the lab of exercise 26 measures and says about a run.
 import type { Process } from '../../../harness/engine/simulator/process.ts';
 import type { LabOutcome } from '../../../harness/teaching/lab/interactive-lab.ts';
 import { quantile } from '../../../harness/teaching/lab/quantile.ts';

@@ -1,5 +1,5 @@
-// One run of a producer and three replicas. Exercise 11 (Raft's majorities) and exercise 26 (Kafka's in-sync replicas)
-// both use it for their labs, so their figures can be compared.
+// One run of a producer and three replicas. The lab of exercise 26 uses it for Kafka's in-sync replicas, and
+// people's own labs may use it for other protocols, such as Raft.
 import type { FaultPlan } from '../../../harness/engine/faults/plan.ts';
 import { simulate } from '../../../harness/engine/faults/simulate.ts';
 import { Process, type ProcessId } from '../../../harness/engine/simulator/process.ts';

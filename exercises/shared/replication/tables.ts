@@ -1,4 +1,4 @@
-// The tables of the labs of exercises 11 and 26, which only differ in their rows.
+// The tables of a lab like that of exercise 26, which chooses their rows.
 import type { LabTable } from '../../../harness/teaching/lab/interactive-lab.ts';
 import { quantile } from '../../../harness/teaching/lab/quantile.ts';
 import { CRASH_NAMES, type ReplicaFailure, SLOWER_BY_MS } from './failures.ts';
