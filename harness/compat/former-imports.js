@@ -18,7 +18,8 @@ export function adaptFormerImports(/** @type {string} */ code, /** @type {string
 function withTestFileFirst(/** @type {string} */ code, /** @type {string} */ file) {
   const former = [...code.matchAll(/(?<=\bfrom\s*['"])\.[^'"]+/g)]
     .map(([source]) => resolve(dirname(file), source))
-    .find(findFormerCheck);
+    // No file of a lab imports the test file.
+    .find((path) => findFormerCheck(path) && !path.includes(`${sep}checks${sep}lab${sep}`));
   if (former === undefined) return code;
   const folder = former.slice(0, former.lastIndexOf(`${sep}checks${sep}`));
   const test = join(folder, `${basename(folder).replace(/^\d\d-/, '')}.test.ts`);

@@ -78,6 +78,18 @@ describe.runIf(hasAllReleases())(`what people wrote against the checks of ${RELE
     expect(result).toMatchObject({ stdout: '', status: 0 });
   });
 
+  test.for([
+    ['02-quorum-reads', ['lab.ts', 'lab/run.ts']],
+    ['08-cap-lab', ['lab.ts']],
+  ] as const)("runs a copy of lab %s among today's files", ([id, files]) => {
+    for (const file of files.map((name) => `exercises/${id}/checks/${name}`))
+      checkout.writeForTest(file, released(file));
+    const { said, exitCode } = checkout.spawned(['lab', id, '--from', 'solutions']);
+    expect(said).toMatch(/stale reads \((sums|medians) of/);
+    expect(said).not.toContain('error');
+    expect(exitCode).toBe(0);
+  });
+
   describe.for(sampleById(ourExercises, '00 02 06 11'))('in $id', (exercise) => {
     test.for([saveAsOwnFile, mergeIntoTestFile].map((save) => [save.name, save] as const))(
       'accepts the solution: %s',
