@@ -24,14 +24,15 @@ export function drawRun(run: Run, { isCut, west, slowMs }: Settings): LabTimelin
   const arrows = requests
     .flatMap((each) => pickCrossings(each, run))
     .map((each) => drawWay(each, labels));
-  /** When a stem or an arrow touches a node's row. */
+  /** When a stem, an arrow or the edge of the cut touches a node's row. */
   const listBusyTimes = (node: string) => {
     const lane = labels.indexOf(node);
     const stems = requests.filter(({ client }) => near.includes(client) === near.includes(node));
     const passing = arrows.filter(
       ({ fromLane, toLane }) => (fromLane - lane) * (toLane - lane) <= 0,
     );
-    return [...stems.map(({ endMs }) => endMs), ...passing.flatMap(({ from, to }) => [from, to])];
+    const ends = passing.flatMap(({ from, to }) => [from, to]);
+    return [...stems.map(({ endMs }) => endMs), ...ends, ...(isCut ? [cut.from] : [])];
   };
 
   const drawLane = (label: string): LabLane => {
@@ -112,7 +113,7 @@ function drawValues(
   busyTimes: readonly number[],
 ): LabMark[] {
   const hasWords = [near, far.toReversed()].some(
-    (side) => node === side[Math.floor(side.length / 2)],
+    (side) => node === side[Math.floor((side.length - 1) / 2)],
   );
   const held = [
     { atMs: 0, value: 0, version: undefined },

@@ -30,7 +30,7 @@ export const questions: readonly LabQuestion<Settings, Facts>[] = [
     answer: { mode: 'local' },
     explanations: [
       {
-        text: 'One side never has a majority, so only the mode that waits for no other node is available. But look at the colours: each side goes on with its own value.',
+        text: 'One side never has a majority, so only the mode that waits for no other node is available. But look at the rows during the cut: each side goes on with its own value.',
         fits: ({ settings, facts }) => settings.mode === 'local' && facts.stale > 0,
       },
     ],
