@@ -4,7 +4,7 @@ import type { ProcessId } from '#harness';
 export interface Settings {
   readonly failure: keyof typeof FAILURES;
   readonly downMs: number;
-  readonly servers: '3' | '5';
+  readonly fiveServers: boolean;
   readonly s2Ms: number;
   readonly s3Ms: number;
 }
@@ -19,23 +19,23 @@ export interface Crash {
 export type Distances = ReadonlyMap<ProcessId, number>;
 
 export const FIRST_LEADER = 's1';
-/** How much longer a round trip to the slow server takes. */
-const SLOWER_BY_MS = 200;
+/** How much longer a message to or from the slow server takes. */
+const SLOWER_BY_MS = 100;
 
 export const FAILURES = {
   nothing: 'All servers stay up',
-  'one is slow': `A round trip to s3 takes ${SLOWER_BY_MS} ms longer`,
-  'follower dies': 's2 crashes',
+  'one is slow': `s3 is ${SLOWER_BY_MS} ms further away`,
+  's2 dies': 'A follower crashes',
   'leader dies': 's1 crashes',
   'two at once': 's2 and s3 crash',
-  'one by one': 's2, s3 and s1 crash, and return in that order',
+  'one by one': 's2 crashes, then s3, then s1',
 };
 
 /** When each server crashes, in ms. The first write is over by then. */
 const CRASH_TIMES: Record<Settings['failure'], Readonly<Record<ProcessId, number>>> = {
   nothing: {},
   'one is slow': {},
-  'follower dies': { s2: 220 },
+  's2 dies': { s2: 220 },
   'leader dies': { s1: 220 },
   'two at once': { s2: 220, s3: 220 },
   'one by one': { s2: 220, s3: 440, s1: 680 },
@@ -51,10 +51,10 @@ export function planCrashes({ failure, downMs }: Settings, seed: number): readon
   }));
 }
 
-export function placeServers({ failure, servers, s2Ms, s3Ms }: Settings): Distances {
-  const detourMs = failure === 'one is slow' ? SLOWER_BY_MS / 2 : 0;
+export function placeServers({ failure, fiveServers, s2Ms, s3Ms }: Settings): Distances {
+  const detourMs = failure === 'one is slow' ? SLOWER_BY_MS : 0;
   const all = { [FIRST_LEADER]: 0, s2: s2Ms, s3: s3Ms + detourMs, s4: 60, s5: 80 };
-  return new Map(Object.entries(all).slice(0, Number(servers)));
+  return new Map(Object.entries(all).slice(0, fiveServers ? 5 : 3));
 }
 
 /** How long a message takes between two servers. The one that's further from s1 decides. */
