@@ -10,4 +10,11 @@ gradedBy({
   goodput: { explains: ['next'], judges: ['staysBusy'] },
   // An idle server can keep a system from recovering, and this rule's sentence names that cause.
   'any-trouble': { judges: ['staysBusy'] },
+  // A guarantee without an entry would judge 'staysBusy', too.
+  jitter: {},
+  recovers: {},
+  budget: {},
+  'lost-message': {},
+  bounded: {},
+  bursts: {},
 });

@@ -1,5 +1,13 @@
 // Plays moves, and judges the cluster after each step.
-import { breaksRule, declareRules, isJudged, simulate, stuck, violates } from '#harness';
+import {
+  breaksRule,
+  declareRules,
+  isJudged,
+  isJudgedByDefault,
+  simulate,
+  stuck,
+  violates,
+} from '#harness';
 import type { Process } from '#harness';
 import type { Broker } from '../in-sync-replicas.ts';
 import { brokers, type Name, Producer, system } from './cluster.ts';
@@ -57,7 +65,7 @@ export function begin({
   });
   const { trace } = world;
   const rules = [
-    watchMarks({ mayFall: !judgesDecisions && !isJudged(STEADY_MARKS) }),
+    watchMarks({ mayFall: !judgesDecisions && !isJudgedByDefault(STEADY_MARKS) }),
     watchMessages(trace, { mayReplace: !judgesDecisions }),
   ];
   const stepRules = judgesDecisions ? [watchWrites(), watchDecisions()] : [watchWrites()];
