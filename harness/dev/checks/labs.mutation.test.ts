@@ -11,6 +11,7 @@ import {
   prepareLabRun,
   rememberFacts,
 } from '../../teaching/lab/judge-question.ts';
+import { isOurs } from '../../workspace/exercises/curriculum.ts';
 import { hasInteractiveLab, labFileOf } from '../../workspace/exercises/lab-file.ts';
 import { askedExercises } from './asked.ts';
 import { isSample, sampleOf } from './sample.ts';
@@ -40,6 +41,7 @@ const questions = labs.flatMap(([id, lab]) => {
   return lab.questions.map((question) => ({
     ...question,
     name: `${id.slice(0, 2)} ${question.id}`,
+    isOurLab: isOurs({ id }),
     start: changeSettings(lab.start, question.start),
     positions: listPositions(lab, question),
     seeds: sampleOf(listLabSeeds(lab), (_, nth) => nth === 0),
@@ -67,6 +69,18 @@ test.for(questions)("$name isn't won at its start", ({ start, positions, seeds, 
   expect(positions).toContainEqual(start);
   expect(seeds.filter((seed) => judge(start, seed).kind !== 'open')).toEqual([]);
 });
+
+// People's own labs may compare runs in a goal, because releases have allowed it.
+test.for(questions.filter(({ isOurLab }) => isOurLab))(
+  '$name only ticks goals by the run that it shows',
+  ({ start, answer, positions, goals, measure }) => {
+    const factsWith = (changes: object) =>
+      expect.unreachable(`A goal judges a run with ${JSON.stringify(changes)}, which nobody sees.`);
+    const answered = changeSettings(start, answer === 'impossible' ? {} : answer);
+    for (const settings of isSample ? [start, answered] : positions)
+      goals({ settings, facts: measure(settings, 1), factsWith });
+  },
+);
 
 test.for(impossible)(
   "$name can't be won, for the reason that it gives",

@@ -46,7 +46,7 @@ export interface LabQuestion<Settings = LabSettings, Facts = LabFacts> {
   readonly start: Partial<Settings>;
   /** The controls that people may change. Of the others, only those in `start` are shown. */
   readonly free: readonly (keyof Settings)[];
-  /** Each goal in words, and whether the run meets it. */
+  /** Each goal in words, and whether the run meets it. The ticks stand above this run's picture, so don't use `factsWith`. */
   goals(run: JudgedLabRun<Settings, Facts>): Readonly<Record<string, boolean>>;
   /** Set if the question asks whether something can happen, which one run proves. Any other win needs all seeds. */
   readonly isOnceEnough?: true;
@@ -66,7 +66,7 @@ export interface LabExplanation<Settings, Facts> {
 export interface JudgedLabRun<Settings, Facts> {
   readonly settings: Settings;
   readonly facts: Facts;
-  /** Runs the same seed with some other settings, for a comparison. */
+  /** Runs the same seed with some other settings, to check a comparison that an explanation makes. */
   factsWith(changes: Partial<Settings>): Facts;
 }
 

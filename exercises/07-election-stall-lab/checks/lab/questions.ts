@@ -11,9 +11,6 @@ import {
   TWO_TAILS,
 } from './settings.ts';
 
-/** Enough to show that a cluster keeps finding leaders, even if it loses them again. */
-const LIMPING_PERCENT = 20;
-
 /** Whether some server can't hear this leader, but reaches one of its followers. */
 function hasDisruptor(settings: StallSettings, leader: ProcessId): boolean {
   const followers = listNeighbours(settings, leader);
@@ -69,30 +66,24 @@ export const questions: readonly LabQuestion<StallSettings, StallFacts>[] = [
   },
   {
     id: 'worse',
-    question: 'Can you find a network that PreVote alone makes worse?',
+    question: 'Can you find a network in which PreVote stalls for good?',
     start: { preVote: true },
     free: ['cut', 'preVote', 'checkQuorum'],
-    goals({ factsWith }) {
-      const plain = factsWith({ preVote: false, checkQuorum: false }).usable;
-      const asking = factsWith({ preVote: true, checkQuorum: false }).usable;
-      return {
-        [`Plain Raft finds leaders (now: works ${plain}%)`]: plain >= LIMPING_PERCENT,
-        [`PreVote alone stalls for good (now: works ${asking}%)`]: asking < STALLED_PERCENT,
-      };
-    },
+    goals: ({ settings, facts }) => ({
+      'Only PreVote is on': settings.preVote && !settings.checkQuorum,
+      'Some server reaches a majority': listWellConnected(settings).length > 0,
+      'The cluster stalls for good': facts.usable < STALLED_PERCENT,
+    }),
     hint: "PreVote protects any leader that is still heard. Leave s3 one follower, and make the others need that follower's vote.",
     answer: { cut: HUB },
     explanations: [
       {
-        text: "s3 has lost its majority, but its last follower still hears it, and says no to everybody. So PreVote protects a useless leader. Which server could notice that, and how? Think about it before you try CheckQuorum, because you'll write that rule yourself in Build.",
-        fits({ settings, factsWith }) {
-          const { newTerms, doesLastWinnerLead } = factsWith({ preVote: true, checkQuorum: false });
-          return (
-            listNeighbours(settings, FIRST_LEADER).length === 1 &&
-            newTerms === 0 &&
-            doesLastWinnerLead
-          );
-        },
+        text: "s3 has lost its majority, but its last follower still hears it, and says no to everybody. So PreVote protects a leader that plain Raft would depose (switch it off to compare). Which server could notice that the leader is useless? Think before you try CheckQuorum, because you'll write that rule in Build.",
+        fits: ({ settings, facts, factsWith }) =>
+          listNeighbours(settings, FIRST_LEADER).length === 1 &&
+          facts.newTerms === 0 &&
+          facts.doesLastWinnerLead &&
+          factsWith({ preVote: false }).newTerms > 0,
       },
     ],
   },

@@ -5,6 +5,8 @@ import type { Run, Settings, Stay } from './run.ts';
 
 export interface Facts {
   readonly order: 'right' | 'a tie' | 'reversed';
+  /** How far apart the two writes' timestamps are. */
+  readonly gapMs: number;
   readonly writeWaitMs: number;
   readonly readWaitMs: number;
 }
@@ -23,7 +25,12 @@ export function outcomeOf(run: Run, settings: Settings): LabOutcome<Facts> {
   const isClockWrong = settings.offMs > settings.saidMs;
   const timestamps = `The new list gets the timestamp ${x.timestamp}, and the photo ${y.timestamp}.`;
   return {
-    facts: { order, writeWaitMs: waitOf(x), readWaitMs: first ? waitOf(first) : 0 },
+    facts: {
+      order,
+      gapMs: Math.abs(x.timestamp - y.timestamp),
+      writeWaitMs: waitOf(x),
+      readWaitMs: first ? waitOf(first) : 0,
+    },
     figures: [
       { label: "The timestamps' order", value: order, isBad: order !== 'right' },
       { label: 'A write waits for', value: `${waitOf(x)} ms` },

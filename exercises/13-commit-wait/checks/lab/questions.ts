@@ -11,11 +11,9 @@ export const questions: readonly LabQuestion<Settings, Facts>[] = [
     question: 'Can you find the smallest clock error that shows the boss the photo?',
     start: { offMs: 0, saidMs: 4, waits: false },
     free: ['offMs'],
-    goals: ({ facts, settings, factsWith }) => ({
+    goals: ({ facts }) => ({
       [REVERSED]: facts.order === 'reversed',
-      'No smaller error does that':
-        facts.order === 'reversed' &&
-        factsWith({ offMs: Math.max(0, settings.offMs - 1) }).order !== 'reversed',
+      'It is lower by 2 ms at most': facts.order === 'reversed' && facts.gapMs <= 2,
     }),
     hint: 'How much time passes between the two writes, and how far apart are the two clocks?',
     answer: { offMs: 2 },
@@ -47,10 +45,7 @@ export const questions: readonly LabQuestion<Settings, Facts>[] = [
     question: 'Can you shorten the wait by setting the clocks more exactly?',
     start: { offMs: 7, saidMs: 7, waits: true },
     free: ['offMs'],
-    goals: ({ facts, factsWith }) => ({
-      'A write waits for less time than at the start':
-        facts.writeWaitMs < factsWith({ offMs: 7 }).writeWaitMs,
-    }),
+    goals: ({ facts }) => ({ 'A write waits for 10 ms at most': facts.writeWaitMs <= 10 }),
     hint: 'What does a store know about the real error of its clock?',
     answer: 'impossible',
     explanations: [

@@ -1,5 +1,6 @@
 import type { LabQuestion } from '#harness';
 import type { ReplicationFacts } from '../../../shared/replication/outcome.ts';
+import { brokers } from '../controller.ts';
 import type { Settings } from './brokers.ts';
 
 const FEW_RECORDS = 10;
@@ -74,10 +75,9 @@ export const questions: readonly LabQuestion<Settings, ReplicationFacts>[] = [
     question: 'Can you get every confirmed record onto two disks?',
     start: { failure: 'two at once' },
     free: ['acks', 'minIsr'],
-    goals: ({ facts, factsWith }) => ({
+    goals: ({ facts, settings }) => ({
       'None is confirmed with one copy': facts.singleCopies === 0,
-      'One crash alone costs under 5 s':
-        factsWith({ failure: 'leader dies' }).silentMs < LONG_WAIT_MS,
+      'The minimum lets one broker be down': settings.minIsr < brokers.length,
     }),
     hint: 'While c is alone, "all that are in sync" is only c. What if its disk broke then?',
     answer: { minIsr: 2 },
