@@ -27,11 +27,11 @@ export const CLUSTER_STYLE = `${FIGURE_STYLE}
 .broken .ring::after { content: '✗'; position: absolute; top: 0; right: -0.2em; width: 1.3em; border-radius: 50%; background: var(--broken); color: var(--ground); line-height: 1.3; }
 .broken .says { color: var(--broken); font-weight: 600; }
 
-.inbox { display: flex; flex-wrap: wrap; place-content: center; align-items: center; gap: 0.3em 0.6em; min-height: 1.5em; }
-.upper .inbox { padding-top: 20px; }
+.inbox { display: flex; flex-wrap: wrap; place-content: center; align-items: center; gap: 0.3em 0.6em; min-height: var(--arrow-room, 1.5em); }
+.upper .inbox { padding-top: var(--arrow-room, 20px); }
 /* The word on a partition's line stands here. */
 .upper .seat:not([data-cuts='[]']) .inbox { padding-bottom: 1.2em; }
-.lower .inbox { padding-bottom: 20px; }
+.lower .inbox { padding-bottom: var(--arrow-room, 20px); }
 .mail { max-width: min(100%, 15em); padding: 0.25em 0.5em; border: 1px solid var(--edge); border-radius: 8px; background: var(--card); font-size: max(0.93em, 12px); text-align: center; text-wrap: pretty; }
 .inbox:has(.mail + .mail) .mail { flex: 1 1 8em; max-width: max-content; }
 #evidence { display: flex; align-items: center; justify-content: center; gap: 0.8em; }

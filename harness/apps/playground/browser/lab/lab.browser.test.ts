@@ -79,6 +79,15 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
     expect(await countAnswered()).toBe(2);
   });
 
+  test('on a phone, the keyboard reaches Next from the control that won', async () => {
+    await page.setViewportSize({ width: 390, height: 664 });
+    await visit('#13/lab/reverse/offMs:1');
+    await page.getByRole('slider', { disabled: false }).press('ArrowRight');
+    await shows('[role=status] .is-won', 'Yes.');
+    await page.keyboard.press('Shift+Tab');
+    await shows('a:focus', 'Next');
+  });
+
   test("our code's figures stand beside the visitor's, and follow the settings", async () => {
     await bring(solution.replaceAll('this.trueTime().latest', 'this.now()'));
     await visit('#13/lab/despite-the-wait/offMs:4/mine');

@@ -6,7 +6,7 @@ import { type WarmUpQuestion, question, type Reaction } from './question.ts';
 export const coreQuestions: Readonly<Record<string, WarmUpQuestion>> = {
   '00': question({
     asks: 'Anna and Ben have 2 votes each. Who wins?',
-    more: 'You decide. How many of n votes does it take to win?',
+    more: 'How many of n votes does it take to win?',
     answers: ['n / 2', 'n', 'Math.floor(n / 2) + 1', 'n - 1'],
     says: (votes) => {
       if (votes <= 2) {
