@@ -139,7 +139,8 @@ function whyTwice(action: Action, first: Action, past: Past, trace?: Trace): str
 function expiredRequestsHint(nowMs: number, { by, request }: Action, past: Past): string {
   const old = past.filter((each) => each.by === by && nowMs - each.request.at > sessionMs);
   const [only] = old;
-  if (only === undefined) return ` No request was older than ${sessionMs} ms.`;
+  if (only === undefined)
+    return ` No request had expired yet, since none was older than ${sessionMs} ms.`;
   if (old.length === 1)
     return ` Only ${only.request.client}'s request ${only.request.seq} was older than ${sessionMs} ms.`;
   const { client, seq } = request;
