@@ -9,6 +9,8 @@ export interface Second {
   /** The server's replies, and those of them that it sent after their deadline. */
   replies: number;
   late: number;
+  /** By how much the late replies missed their deadlines, all together. */
+  lateMs: number;
   /** The most requests that waited at once. */
   queue: number;
 }
@@ -64,7 +66,7 @@ export class Load {
 }
 
 function emptySecond(): Second {
-  return { requests: 0, retries: 0, successes: 0, replies: 0, late: 0, queue: 0 };
+  return { requests: 0, retries: 0, successes: 0, replies: 0, late: 0, lateMs: 0, queue: 0 };
 }
 
 /** In the last two seconds, nearly all requests have succeeded. */

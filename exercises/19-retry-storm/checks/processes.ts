@@ -186,8 +186,12 @@ export function serversOf({ Server, workMs }: Omit<Attempt, 'Client'>) {
       if (timer !== '#work') return super.timeout(timer);
       const { request, tries, deadline, from } = this.#working!;
       this.send(from, { type: 'reply', request, tries });
-      this.#load.current.replies++;
-      if (this.now() > deadline) this.#load.current.late++;
+      const { current } = this.#load;
+      current.replies++;
+      if (this.now() > deadline) {
+        current.late++;
+        current.lateMs += this.now() - deadline;
+      }
       this.#working = undefined;
       this.#begin();
     }
