@@ -20,6 +20,8 @@ export interface Mend {
   readonly points: number;
   /** With `orSeveral`: the steps that fail even if all others are right, each with a guarantee that it breaks. */
   readonly faults?: ReadonlyMap<number, string>;
+  /** With `orSeveral`: the groups of steps that have a fault, but share fields, so that no trial can say which step it's in. */
+  readonly groups?: readonly (readonly number[])[];
 }
 
 interface MendOptions {
@@ -40,7 +42,7 @@ type Trial =
  * Finds the step whose replacement by ours mends the code. With `orTied`, it may also be several steps that share
  * fields or helpers. With `orSeveral`, it may be any steps, and those that fail by themselves are named.
  * To name them, it puts in all our steps that differ, and gives theirs back in turn. Steps that share fields unlike ours
- * are only given back together, so a bug among them may stay unnamed. Nothing is found if the code hangs, has an
+ * are only given back together, so a bug among them is only known to be in their group. Nothing is found if the code hangs, has an
  * unwritten step, or stays red with all our steps, as it does with a bug outside them.
  * The code runs as a stranger's does, in the sandbox.
  */
@@ -81,6 +83,7 @@ export async function mendOf(
     const needed = numbers.filter((step) => mend.steps.includes(step)).toReversed();
     let steps = [...new Set(needed.flatMap(groupOf))];
     const faults = new Map<number, string>();
+    const groups = new Map<string, readonly number[]>();
     for (const step of needed) {
       const group = groupOf(step);
       const others = steps.filter((each) => !group.includes(each));
@@ -92,9 +95,10 @@ export async function mendOf(
       if ('points' in trial) {
         steps = others;
         points = trial.points;
-      } else if (isAlone && trial.red !== undefined) faults.set(step, trial.red);
+      } else if (!isAlone) groups.set(group.join(), group);
+      else if (trial.red !== undefined) faults.set(step, trial.red);
     }
-    return { steps: steps.toSorted((a, b) => a - b), points, faults };
+    return { steps: steps.toSorted((a, b) => a - b), points, faults, groups: [...groups.values()] };
   };
 
   for (const steps of tries) {

@@ -26,9 +26,9 @@ test('a step is only blamed for what no other one could explain', async () => {
     { name: 'theirs', columns: 100, all: false },
   );
   expect(text).toMatch(/✗ Step 1, .*: look here first/);
-  expect(text).toMatch(/\? Step 7, .*: may be right/);
+  expect(text).toMatch(/\? Step 7, .*: may have the bug/);
   expect(text).toContain('✓ Steps 2, 3, 4, 5, 6 and 8 can stay');
-  expect(text).toMatch(/\? Step 9, .*: may be right/);
+  expect(text).toMatch(/\? Step 9, .*: may have the bug/);
 });
 
 test('a known mistake is only named if the step has its code', async () => {

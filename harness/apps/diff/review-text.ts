@@ -5,6 +5,7 @@ import { paint } from '../../workspace/terminal/paint.ts';
 import { paragraph } from '../../workspace/terminal/paragraph.ts';
 import { describeFailure, gradeLines } from './grade-text.ts';
 import type { Mend } from './mend.ts';
+import type { MissingReset } from './missing-reset.ts';
 import type { Review } from './review.ts';
 import { inFileOrder } from './rows.ts';
 import { type SideBySideLayout, sideBySide } from './side-by-side.ts';
@@ -17,7 +18,7 @@ export interface ReviewLayout extends SideBySideLayout {
 
 /**
  * The text of a review. A step gets a `✗` only if there's evidence against it, from `mend` or from `isConvicted`. A
- * step that's merely suspected gets a `?`.
+ * step that's merely suspected gets a `?`, and so does each step of a group that only passes if all of it is ours.
  */
 export function reviewText(
   { result, grade, checks, steps }: Review,
@@ -41,13 +42,22 @@ export function reviewText(
   );
   // With two bugs, the first red guarantee that needs a step may be the other step's fault.
   const brokenBy = (step: ReviewedStep) => mend?.faults?.get(step.number) ?? step.red[0]?.id;
-  const first = wrong[0] ?? suspects[0];
+  const groups = (mend?.groups ?? []).map((group) =>
+    shown.filter(({ number }) => group.includes(number)),
+  );
+  const groupOf = (step: ReviewedStep | undefined) =>
+    groups.find((it) => step && it.includes(step));
+  const guess = wrong[0] ?? suspects[0];
+  const reset = wrong.length === 0 && !guess?.mistake ? guess?.missingReset : undefined;
+  const resetter = groupOf(guess)?.find(({ number }) => number === reset?.expectedIn);
+  const first = resetter ?? guess;
   const verdictOn = (step: ReviewedStep): readonly [mark: string, remark?: string] => {
     if (step === first) return [wrong.includes(step) ? '✗' : '?', 'look here first'];
     if (wrong.includes(step)) return ['✗', `red for ${brokenBy(step)}`];
+    if (groupOf(step)) return ['?'];
     if (step.state === 'same') return ['✓'];
     if (step.state === 'to do') return ['○', "isn't written yet"];
-    if (suspects.includes(step)) return ['?', 'may be right'];
+    if (suspects.includes(step)) return ['?', 'may have the bug'];
     const isFine = mend || step.own.some(({ verdict }) => verdict === 'holds');
     return isFine ? ['✓'] : ['?', "can't be judged yet"];
   };
@@ -56,15 +66,21 @@ export function reviewText(
     return `${verdictOn(step)[0]} ${names ? `Step ${step.number}, ${names}` : 'Outside the steps'}`;
   };
   const fine = shown.filter((step) => verdictOn(step)[0] === '✓');
-  const others = shown.filter((step) => !fine.includes(step));
-  const lines = others.map((step) => {
-    const text = ` ${say(`${titleOf(step)}: ${verdictOn(step)[1]}`, '   ').trimStart()}`;
-    return step === first ? colour.bold(text) : text;
-  });
+  const item = (text: string) => ` ${say(text, '   ').trimStart()}`;
+  const lines = [
+    ...groups.map((group) => item(describeGroup(group, groups.length + (mend?.faults?.size ?? 0)))),
+    ...shown.flatMap((step) => {
+      const [, remark] = verdictOn(step);
+      if (remark === undefined) return [];
+      const text = item(`${titleOf(step)}: ${remark}`);
+      if (step !== first) return [text];
+      return [colour.bold(text), ...(resetter && reset ? [say(describeReset(reset), '   ')] : [])];
+    }),
+  ];
   if (fine.length > 0)
     lines.push(say(`✓ ${nameSteps(fine, result.exercise.steps.length)} can stay`));
   const failed =
-    first?.red.find(({ id }) => id === brokenBy(first)) ?? first?.red[0] ?? checks.find(isRed);
+    guess?.red.find(({ id }) => id === brokenBy(guess)) ?? guess?.red[0] ?? checks.find(isRed);
   const summary = [
     ...(failed ? [say(`✗ ${hasRun ? `${failed.id}: ` : ''}${describeFailure(failed)}`)] : []),
     ...result.troubles.map((trouble) => say(trouble)),
@@ -80,11 +96,29 @@ export function reviewText(
     const layout = { ...view, pointed: mistake?.lines ?? [] };
     return `${head}\n${sideBySide(inFileOrder(step.rows), layout)}`;
   };
-  // If it takes several of our steps to mend the code, the bug may be in any of them. The likeliest is printed last, so
-  // that it's still on the screen if the others scroll away.
-  const alsoBlamed = (mend ? suspects : wrong).filter((step) => step !== first);
+  // Of a group, only the likeliest step is unfolded. The first step to look at is printed last, so that it's still on
+  // the screen if the others scroll away.
+  const standsForGroup = (step: ReviewedStep) =>
+    groupOf(step) !== groupOf(first) &&
+    suspects.find((it) => groupOf(it) === groupOf(step)) === step;
+  const alsoBlamed = suspects
+    .filter((step) => wrong.includes(step) || (mend && (!groupOf(step) || standsForGroup(step))))
+    .filter((step) => step !== first);
   const blamed = first ? [...alsoBlamed.toReversed(), first] : [];
   return [...(view.all ? shown : blamed).map(unfolded), summary].join('\n\n');
+}
+
+/** `faultCount` is the number of places in which the attempt is known to have a fault. */
+function describeGroup(group: readonly ReviewedStep[], faultCount: number): string {
+  const numbers = group.map(({ number }) => number);
+  const [from = 0, to = 0] = [numbers[0], numbers.at(-1)];
+  const isRange = numbers.length > 2 && to - from === numbers.length - 1;
+  const steps = isRange ? `steps ${from} to ${to}` : nameSteps(group, Infinity).toLowerCase();
+  return `✗ ${faultCount > 1 ? 'One' : 'The'} fault is in ${steps}, which share fields, so we can only test them together.`;
+}
+
+function describeReset({ field, addedIn }: MissingReset): string {
+  return `It resets other fields, but no step seems to reset ${field}, which step ${addedIn} adds to.`;
 }
 
 /** `Step 2` or `Steps 1, 2 and 4`. A number above `stepCount` stands for the code outside the steps. */

@@ -9,6 +9,7 @@ import { isProject } from '../../workspace/exercises/curriculum.ts';
 import { guaranteeTable } from '../../workspace/exercises/guarantee-table.ts';
 import { type ExerciseResult, run } from '../../workspace/runner/run.ts';
 import { type ExerciseGrade, gradeOf, withCourseCap } from '../grade/judging/grade-checkout.ts';
+import { findMissingReset } from './missing-reset.ts';
 import { mistakeIn } from './name-mistake.ts';
 import { ourCodeFor } from './our-code.ts';
 import { diffSteps } from './rows.ts';
@@ -78,6 +79,7 @@ export async function reviewJudged(
   const named = steps.map((step) => ({
     ...step,
     mistake: mistakeIn(step, { attempt: code, solution }, precedents, compare),
+    missingReset: findMissingReset(theirs, ours, step.number),
   }));
   return { checks, steps: named };
 }

@@ -10,6 +10,7 @@ import { asGivenTo } from '../../teaching/attempt/former-given.ts';
 import { knownFailures } from '../../workspace/exercises/known-failures.ts';
 import { knownMistakes } from '../../workspace/exercises/known-mistakes.ts';
 import { tryToGet } from '../../workspace/system/try-to-get.ts';
+import type { MissingReset } from './missing-reset.ts';
 import { type DiffRow, shareInCommon } from './rows.ts';
 
 /** A guarantee, as it was judged for their code. */
@@ -47,6 +48,8 @@ export interface ReviewedStep {
   readonly weight: number;
   /** The known mistake that this step has, if its code is that of the mistake apart from names. */
   readonly mistake?: Precedent | undefined;
+  /** A field that this step adds to, and that no step empties. */
+  readonly missingReset?: MissingReset | undefined;
 }
 
 export async function precedentsOf(exercise: Exercise, solution: string): Promise<Precedent[]> {

@@ -34,9 +34,11 @@ export function diffTexts(before: ComparedText, after: ComparedText, next: strin
   const first = lines.findIndex((line) => line.startsWith('@@'));
   if (first < 0) return '';
   const colour = paint();
-  const painted = lines.slice(first).map((line) => {
-    if (line.startsWith('+')) return colour.green(exact(line));
-    return line.startsWith('-') ? colour.red(exact(line)) : line;
+  const hunks = lines.slice(first);
+  const painted = hunks.map((line, at) => {
+    if (!isChanged(line)) return line;
+    const text = hasLookalike(hunks, at) ? exact(line) : line.trimEnd();
+    return line.startsWith('+') ? colour.green(text) : colour.red(text);
   });
   const head = [colour.red(`--- ${before.name}`), colour.green(`+++ ${after.name}`)];
   return [...head, ...painted].join('\n');
@@ -57,6 +59,21 @@ function linesOf(text: string, tabWidth: number): readonly string[] {
   const lines = text.replace(/(?:\r\n?|\n)$/, '').split(/\r\n?|\n/);
   const spaces = (indent: string) => indent.replaceAll('\t', ' '.repeat(tabWidth));
   return lines.map((line) => line.replace(/^[\t ]+/, spaces));
+}
+
+function isChanged(line: string): boolean {
+  return /^[-+]/.test(line);
+}
+
+/** Whether a changed line is replaced by one that looks the same, or replaces one. Only then do its spaces matter. */
+function hasLookalike(lines: readonly string[], at: number): boolean {
+  const start = lines.findLastIndex((line, i) => i < at && !isChanged(line)) + 1;
+  const end = lines.findIndex((line, i) => i > at && !isChanged(line));
+  const own = lines[at] as string;
+  const looksOf = (line: string) => line.slice(1).normalize().replaceAll(/\s+/g, ' ').trimEnd();
+  return lines
+    .slice(start, end < 0 ? undefined : end)
+    .some((line) => line[0] !== own[0] && looksOf(line) === looksOf(own));
 }
 
 /** Spells out the rest of what can make two lines look equal: spaces at the end, tabs, an accent of its own. */

@@ -7,6 +7,7 @@ import { isRed } from '../../../workspace/runner/focus.ts';
 import { reviewJudged } from '../../diff/review.ts';
 import { type DiffRow, inFileOrder, markedLines } from '../../diff/rows.ts';
 import { likeliestOf, type ReviewedStep } from '../../diff/suspects.ts';
+import { inseparableFrom } from '../../diff/transplant.ts';
 import type { CodeComparison, ComparedLine, ComparedRow, ComparedStep } from './code-review.ts';
 
 /** An attempt, with the outcomes that its author's laptop has reported. */
@@ -22,10 +23,16 @@ export async function compareShownCode(attempt: ShownAttempt): Promise<CodeCompa
   if (steps.length === 0)
     return { kind: 'none', why: outlineOf(code).isBalanced ? OWN_STRUCTURE : UNBALANCED };
   const likeliest = likeliestOf(steps);
+  // Steps that share fields unlike ours stand or fall together, so their own green guarantees don't clear them.
+  const tied = steps.flatMap(({ state, number }) =>
+    state === 'suspect' ? inseparableFrom(exercise, code, number) : [],
+  );
+  const stateOf = ({ state, number }: ReviewedStep) =>
+    state === 'passes' && tied.includes(number) ? 'suspect' : state;
   const describe = (step: ReviewedStep): ComparedStep => ({
     number: step.number <= exercise.steps.length ? step.number : undefined,
     functions: exercise.steps[step.number - 1] ?? [],
-    state: step === likeliest ? 'likeliest' : step.state,
+    state: step === likeliest ? 'likeliest' : stateOf(step),
     mistake: step.state === 'suspect' ? step.mistake?.title : undefined,
     rows: describeRows(inFileOrder(step.rows)),
   });

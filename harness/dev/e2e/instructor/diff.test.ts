@@ -50,11 +50,21 @@ test('spells out control characters, and differences that nobody could see', asy
     stub,
     checkout
       .read(solution)
-      .replace('this.time += 1;', "this.time\u00a0+= 1;\t// '\u001b[2J\0\u200b' "),
+      .replace('this.time += 1;', "this.time\u00a0+= 1; // '\u001b[2J\0\u200b' "),
   );
   expect((await checkout.told('diff', '01')).stdout).toContain(
-    String.raw`-    this.time\xa0+= 1;\x09// '\x1b[2J\x00\u200b'\x20`,
+    String.raw`-    this.time\xa0+= 1; // '\x1b[2J\x00\u200b'`,
   );
+});
+
+test('only spells out spaces if they are all that makes two lines differ', async () => {
+  const diffWith = async (line: string) => {
+    checkout.write(stub, checkout.read(solution).replace('this.time += 1;', line));
+    return (await checkout.told('diff', '01')).stdout;
+  };
+  expect(await diffWith('this.time +=\t1; ')).toContain(String.raw`this.time +=\x091;\x20`);
+  expect(await diffWith('')).toContain('\n-\n+    this.time += 1;\n');
+  expect(await diffWith('this.time += 2;  ')).toContain('\n-    this.time += 2;\n');
 });
 
 test('says that there is no difference', async () => {
@@ -137,7 +147,7 @@ describe('step by step', () => {
     );
     expect(last).toContain('✓ Steps 1 and 2 can stay');
     expect(last).toMatch(/100 with our steps 3, 4, 5, 6/);
-    expect(stdout.match(/^ +solution$/gm)).toHaveLength(4);
+    expect(stdout.match(/^ +solution$/gm)).toHaveLength(1);
     for (const side of last.split(/^ +solution$/m)) {
       const numbers = [...side.matchAll(/^ +(\d+)[› ][-+ ] /gm)].map(([, number]) =>
         Number(number),
@@ -146,6 +156,20 @@ describe('step by step', () => {
     }
     expect(last).not.toMatch(/\d [-+] +}$/m);
     expect(stdout).not.toContain('remember');
+  });
+
+  test('if only a group of our steps mends the code, it clears none of them', async () => {
+    const code = ownPaxos()
+      .replace('compare(a.ballot, b.ballot)', 'compare(b.ballot, a.ballot)')
+      .replace('this.replies = new Map();', '');
+    const text = await alone(paxos, code);
+    expect(text).toContain('✗ The fault is in steps 3 to 6, which share fields');
+    expect(text.match(/[✓✗?] Steps? \d.*/g)).toEqual([
+      '? Step 3, Proposer.prepare',
+      '? Step 3, Proposer.prepare: look here first',
+      '✓ Steps 1 and 2 can stay',
+    ]);
+    expect(text).toContain('no step seems to reset replies');
   });
 
   const alone = async (file: string, code: string, option = '--steps') => {
