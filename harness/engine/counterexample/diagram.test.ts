@@ -234,7 +234,8 @@ describe('lifelines', () => {
       ],
     });
     world.call('p2', 'writes', (p) => p.say('one;'));
-    expect(picture(world.run())).toMatchInlineSnapshot(`
+    world.run().machine('p1').now();
+    expect(picture(world)).toMatchInlineSnapshot(`
       "
           ms  p1                      p2
            0  │                       ● writes

@@ -1,6 +1,7 @@
 // Chooses which events of a run a failure report (a "story") shows. The "marks" are the entries that the failed check
 // points to. Events are ranked (`foldAndRank`), so that a screen can take as many as fit, but none is dropped for seeming
-// unrelated: an invariant looks at several processes, so it often breaks through concurrent events. Of a cycle that a
+// unrelated: an invariant looks at several processes, so it often breaks through concurrent events. Only faults
+// that no process can have noticed are left out. Of a cycle that a
 // stuck run repeats, one round is told (`focusOn`). If a formatter chooses its own highlights, only those are shown.
 import type { Trace, TraceEvent } from '../simulator/trace.ts';
 import { cycleIn } from './cycle.ts';
@@ -11,6 +12,7 @@ import { label } from './label.ts';
 import { LIFE_AFTER } from './life.ts';
 import { byRelevance, endsOf, essentialsIn, milestonesIn } from './relevance.ts';
 import { findStoryEnd } from './story-end.ts';
+import { findUnnoticedFaults } from './unnoticed-faults.ts';
 
 export interface Folded {
   /** The entries that the lifelines follow, in order. */
@@ -45,8 +47,10 @@ export function fold(trace: Trace, focus: Focus, latest = MAX_TOLD): Folded {
   const { marks, cycle, without, highlights } = focus;
   const end = findStoryEnd(focus, trace.length);
   const later = marks.includes(end) ? aftermath(trace, end) : [];
+  const unnoticed = findUnnoticedFaults(trace, marks);
   const shown = trace.events
     .slice(0, cycle?.until ?? Math.max(end, ...later) + 1)
+    .filter(({ index }) => !unnoticed.has(index))
     .filter(
       (event) =>
         marks.includes(event.index) || (isShown(event, trace) && !without?.has(event.index)),

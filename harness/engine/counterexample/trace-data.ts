@@ -45,6 +45,8 @@ export type EntryData = {
   readonly fields?: Contents;
   /** The view of its process, if this entry changed that. */
   readonly stands?: ProcessView;
+  /** Whether it's a fault that no process can have noticed, which the picture of a failure leaves out. */
+  readonly isUnnoticed?: boolean;
 } & (Details | { readonly kind: Exclude<TraceKind, Details['kind']> });
 
 type Details =

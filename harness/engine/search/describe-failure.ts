@@ -10,6 +10,7 @@ import {
   wholeSentence,
 } from '../counterexample/report.ts';
 import { type TraceData, traceData } from '../counterexample/trace-data.ts';
+import { findUnnoticedFaults } from '../counterexample/unnoticed-faults.ts';
 import { type Trace } from '../simulator/trace.ts';
 import { DRAWN_ENTRIES } from './state-changes.ts';
 
@@ -35,7 +36,12 @@ export function pictureOf(
   if (!trace?.events.some((event) => event.kind !== 'start')) return undefined;
   const sentence = failure === undefined ? promise : wholeSentence(failure);
   try {
-    const data = traceData(trace, failure?.marks ?? [], failure?.cycle);
+    const whole = traceData(trace, failure?.marks ?? [], failure?.cycle);
+    const unnoticed = failure && findUnnoticedFaults(trace, whole.marks);
+    const entries = whole.entries.map((entry) =>
+      unnoticed?.has(entry.index) ? { ...entry, isUnnoticed: true } : entry,
+    );
+    const data = { ...whole, entries };
     return { sentence, trace: failure?.how === 'stuck' ? { ...data, isStuck: true } : data };
   } catch {
     // The story still has the verdict, and says why a run can't be drawn.

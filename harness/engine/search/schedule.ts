@@ -1,5 +1,7 @@
 // Puts the generated lists of a counterexample, such as its calls and its faults, into words for a report.
 import type { ScheduleList } from '../counterexample/report.ts';
+import { findUnnoticedFaults, isUnnoticed } from '../counterexample/unnoticed-faults.ts';
+import { type Fault, FAULT_KINDS } from '../faults/plan.ts';
 import type { RunFailure } from '../checks/failure.ts';
 import type { GivenCheck } from '../checks/given.ts';
 import type { StoredLists } from './random-search.ts';
@@ -20,8 +22,22 @@ export function scheduleOf(
     before: failing.before[i] ?? 0,
     after:
       turns ??
-      inTime(failing.values[i] ?? []).map((item) => list.describe(item, failure?.trace?.processes)),
+      inTime(noticed(failing.values[i] ?? [], failure)).map((item) =>
+        list.describe(item, failure?.trace?.processes),
+      ),
   }));
+}
+
+/** Leaves out the faults that no process can have noticed. If a check plays several runs, another one may have. */
+function noticed(items: readonly object[], failure: RunFailure | undefined): readonly object[] {
+  const { trace, traces = [], marks = [] } = failure ?? {};
+  if (trace === undefined || traces.length > 1) return items;
+  const unnoticed = findUnnoticedFaults(trace, marks);
+  return items.filter((item) => !(isFault(item) && isUnnoticed(item, trace, unnoticed)));
+}
+
+function isFault(item: object): item is Fault {
+  return 'kind' in item && FAULT_KINDS.some((kind) => kind === item.kind);
 }
 
 /** Steps and faults in the order in which they happen. Those without a time come first. */

@@ -48,7 +48,7 @@ export function groupEvents(
   const groups: EventGroup[] = [];
   for (const entry of told) {
     const { index, process, kind } = entry;
-    if (kind === 'duplicate') continue;
+    if (kind === 'duplicate' || entry.isUnnoticed) continue;
     const before = latestViews.get(process);
     if (entry.stands !== undefined) latestViews.set(process, entry.stands);
     if (index < first) continue;

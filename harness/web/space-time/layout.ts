@@ -163,6 +163,7 @@ function placeRows(
   };
 
   for (const entry of entries) {
+    if (entry.isUnnoticed) continue;
     const at = column.get(entry.process);
     const sent = entry.cause === undefined ? undefined : entries[entry.cause];
     switch (entry.kind) {

@@ -30,6 +30,7 @@ export function livesOf({ processes, entries }: TraceData, layout: DiagramLayout
   for (const id of layout.columns) lives.change(column.get(id) as number, 'up', 0);
   let row = 0;
   for (const entry of entries) {
+    if (entry.isUnnoticed) continue;
     row = Math.max(row, layout.rowOf[entry.index] as number);
     const here = column.get(entry.process);
     const look = LIFE_AFTER[entry.kind];
