@@ -1,12 +1,13 @@
 // How failures are drawn: a small cluster as a diagram, and a run under load as a chart.
 import { byFieldNames, type Chart, chart, count, type Formatter } from '#harness';
-import { highlights } from './highlights.ts';
+import { highlights, lastChance } from './highlights.ts';
 import { type Load, SERVERS } from './load.ts';
 import { inShort } from './watched.ts';
 
 export const formatter: Formatter<{ type: string }> = {
   says: byFieldNames(),
   highlights,
+  stuckRequest: lastChance,
   stands({ fields }) {
     const known: unknown = fields['known'];
     if (!(known instanceof Set)) return undefined;

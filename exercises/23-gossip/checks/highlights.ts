@@ -1,6 +1,6 @@
 // Gossip never pauses, so most of a failing run is idle traffic. This chooses the entries that its story tells.
 import { type ProcessId, show, type Trace, type TraceEvent } from '#harness';
-import { LATENCY_MS } from './cluster.ts';
+import { LATENCY_MS, REPAIR_MS } from './cluster.ts';
 
 type Message = Extract<TraceEvent, { kind: 'deliver' | 'lose' }>;
 
@@ -69,6 +69,33 @@ export function highlights(trace: Trace): readonly TraceEvent[] | undefined {
     ...[late, lost, carrying, fromEarlierLife].flatMap((each) => firstDistinct(each, MANY)),
     ...[told, ...faults].flatMap((event) => firstDistinct(ownAfter(event), 4)),
   ];
+}
+
+/**
+ * The step in which the missing number could last have gone on its way: a server that knew it heard from the lacking one.
+ * If those two had stopped talking, it's the lacking server's last timeout, or else the step in which the number was told.
+ */
+export function lastChance(trace: Trace) {
+  const lack = lacks.get(trace);
+  if (lack === undefined) return undefined;
+  const { id, n } = lack;
+  const { events } = trace;
+  const learnings = trace.all('note').filter((note) => learnedIn(note).includes(n));
+  const knows = (server: ProcessId) =>
+    learnings.some(
+      ({ process, index }) =>
+        process === server &&
+        !trace.all('crash').some((crash) => crash.process === server && crash.index > index),
+    );
+  const knowing = new Set(learnings.map(({ process }) => process).filter(knows));
+  const recently = events.at(-1)!.at - REPAIR_MS / 2;
+  const heard = trace
+    .all('deliver')
+    .findLast(({ from, to, at }) => from === id && knowing.has(to) && at > recently);
+  const timeout = trace.all('timeout').findLast(({ process }) => process === id);
+  const told = trace.all('step').find(({ label }) => label.split(/[^\w.]+/).includes(String(n)));
+  const step = heard ?? timeout ?? told;
+  return step && { name: String(n), steps: [step] };
 }
 
 /** The numbers in a note of `watched`. A design's own notes have none. */

@@ -3,7 +3,7 @@ import { atRequestsAndFaults, byFieldNames, type Formatter } from '#harness';
 import { MAX_UNDELAYED_MS } from '../../shared/stores.ts';
 import type { Answer, Move, Step, Transaction } from '../sharded-store.ts';
 import { describeStep, says } from './jobs.ts';
-import { waitingIn } from './waiting.ts';
+import { stuckRequestIn, waitingIn } from './waiting.ts';
 
 /** The fields of what the stub defines. An object with other fields is the design's own, even if it has the same type. */
 const REQUESTS = ['id,steps,type', 'from,id,key,number,to,type'];
@@ -26,4 +26,5 @@ export const formatter: Formatter<{ type: string }> = {
   },
   divides: atRequestsAndFaults({ says, maxLatencyMs: MAX_UNDELAYED_MS }),
   waiting: waitingIn,
+  stuckRequest: stuckRequestIn,
 };

@@ -27,3 +27,15 @@ export function waitingIn(trace: Trace) {
     return { name, sinceMs, text: `${describeRequest(first)} (${fate})` };
   });
 }
+
+/** The oldest open job that a failure's sentence names, with the arrivals of its latest try at the servers. */
+export function stuckRequestIn(trace: Trace, sentence: string) {
+  const words = sentence.split(/\W+/);
+  const job = waitingIn(trace).find(({ name }) => words.includes(name));
+  const idOf = ({ message }: { readonly message: unknown }) => String(Object(message).id);
+  const arrivals = trace
+    .all('deliver')
+    .filter((event) => event.from === 'clients' && idOf(event).split('#')[0] === job?.name);
+  const last = arrivals.at(-1);
+  return last && { name: idOf(last), steps: arrivals.filter((it) => idOf(it) === idOf(last)) };
+}

@@ -35,7 +35,7 @@ import { type PageContent, writePages } from './page-file.ts';
 import { testsOnPage } from '../../workspace/exercises/tests-on-page.ts';
 import { course, type Module } from '../../workspace/exercises/course.ts';
 import { blankOf, needBlank } from '../../workspace/exercises/blank.ts';
-import { storeOnALog } from '../../workspace/exercises/store-on-a-log.ts';
+import { givenWithCarriedLog, storeOnALog } from '../../workspace/exercises/store-on-a-log.ts';
 import { CORE, isOurs, isProject } from '../../workspace/exercises/curriculum.ts';
 
 /**
@@ -151,6 +151,7 @@ async function exerciseOnPage(exercise: Exercise, site: LinkTargets): Promise<On
     testFile: { name: basename(exercise.test), source: readFileSync(exercise.test, 'utf8') },
     blank: blankOf(exercise),
     storeOnALog: storeOnALog(exercise),
+    carried: givenWithCarriedLog(exercise),
     solution,
     formerSolution,
     formerStub: givenVersionsOf(code.stub)[1],

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Recording } from '../../engine/counterexample/code-listing/recording.ts';
 import { movePosition, stepLines } from './stepping.ts';
-import type { TurnView } from './turn-pages.ts';
+import { suspectedTurn, type TurnView } from './turn-pages.ts';
 
 const texts = (word: string) => Array.from({ length: 60 }, (_, i) => `${word}${i}`);
 const facts = texts('fact').map((text) => ({ about: 's1', text }));
@@ -50,4 +50,21 @@ test.each([
   const pages = pagesBy('right', view);
   expect(Math.max(...pages.map(({ length }) => length))).toBe(ROOM.rows);
   expect(pages.join().match(/(fact|code)\d+/g)).toEqual(texts(word));
+});
+
+test("the suspected turn's code begins with the suspect, and has no given code", () => {
+  const call = (name: string, nth: number, isOwn: boolean) => {
+    return {
+      name,
+      title: `s1 ran ${name}`,
+      entry: 4,
+      nth,
+      isOwn,
+      lines: lines.slice(nth, nth + 1),
+    };
+  };
+  const calls = [call('given', 0, false), call('onRequest', 1, true), call('execute', 2, true)];
+  const failure = { ...recording, steps: [calls], suspects: calls.slice(2) };
+  const page = stepLines(failure, { step: suspectedTurn(failure), call: 0, view: 'code' }, ROOM);
+  expect(page.join().match(/(?<=s1 ran )\w+/g)).toEqual(['execute', 'onRequest']);
 });

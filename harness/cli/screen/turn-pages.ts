@@ -4,7 +4,7 @@
 import type { WindowSize } from '../../engine/counterexample/window-size.ts';
 import { layOutCalls } from '../../engine/counterexample/code-listing/lay-out-calls.ts';
 import type { Recording } from '../../engine/counterexample/code-listing/recording.ts';
-import { callsOfTurn } from '../../engine/counterexample/code-listing/turn-calls.ts';
+import { suspectsFirstIn } from '../../engine/counterexample/code-listing/turn-calls.ts';
 import type { TurnPart } from '../../engine/counterexample/turn-data.ts';
 import { shorten, wrap, wrapInto } from '../../engine/text/wrap.ts';
 import { paint } from '../../workspace/terminal/paint.ts';
@@ -15,6 +15,15 @@ type Block = readonly string[];
 /** What a key shows of a turn, in place of its summary. */
 export type TurnView = 'code' | 'values';
 export const TURN_KEYS: Readonly<Record<string, TurnView>> = { c: 'code', v: 'values' };
+
+/** The index of the turn in which the first suspect ran, or else that of the last turn. */
+export function suspectedTurn({ turns = [], suspects }: Recording): number {
+  const entry = suspects[0]?.entry ?? Infinity;
+  return Math.max(
+    0,
+    turns.findLastIndex(({ from }) => from <= entry),
+  );
+}
 
 /** One turn as pages that fit the room. Without a view, it's the summary: what changed, and the messages. */
 export function turnPages(
@@ -34,7 +43,7 @@ export function turnPages(
     summary: () => summaryOf(turn.parts, { columns, rows }),
     values: () => turn.parts.flatMap((part) => blocksOf(part, columns)),
     code: () =>
-      callsOfTurn(recording, turn).map((it) => layOutCalls([it], { columns, rows: Infinity })),
+      suspectsFirstIn(recording, turn).map((it) => layOutCalls([it], { columns, rows: Infinity })),
   }[view ?? 'summary']();
   const nothing = view === 'code' ? ' No code was recorded.' : ' Nothing happened.';
   const pages = paged(blocks.length > 0 ? blocks : [[nothing]], rows);

@@ -16,7 +16,7 @@ import { typingErrorLines } from './location.ts';
 import { Pager } from './pager.ts';
 import { drawResult } from './screen.ts';
 import { movePosition, type RecordingPosition, stepLines } from './stepping.ts';
-import type { TurnView } from './turn-pages.ts';
+import { suspectedTurn, type TurnView } from './turn-pages.ts';
 import { width } from '../../workspace/terminal/plain.ts';
 import { failureFactsOf } from '../../engine/counterexample/failure-facts.ts';
 
@@ -160,14 +160,14 @@ export class WatchView {
     );
   }
 
-  /** Switches between a view of the shown turn and its summary. Returns false if no turn is shown. */
+  /** Switches between a view of the shown turn and its summary. From the failure, it opens the suspected turn. Returns false if there are no turns to show. */
   toggle(view: TurnView): boolean {
     const { recording, position } = this.#shown;
-    if (!recording?.turns || position === undefined || this.#pager !== undefined) return false;
+    if (!recording?.turns || this.#pager !== undefined) return false;
     this.#goTo(recording, {
-      ...position,
+      step: position?.step ?? suspectedTurn(recording),
       call: 0,
-      view: position.view === view ? undefined : view,
+      view: position?.view === view ? undefined : view,
     });
     return true;
   }

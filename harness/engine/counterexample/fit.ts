@@ -50,7 +50,9 @@ export function layOut(
   const codeHeights = suspectSizes(suspects, size.columns);
   const builder = new LayoutBuilder(story, size, suspects);
   builder.addDetails('timers');
-  builder.addTurns();
+  builder.addTurns(Math.min(codeHeights.first, MAX_EARLY_CODE_HEIGHT));
+  // Turns tell the run by themselves, so the code comes before their diagram.
+  if (story.turns) builder.growCodeTo(codeHeights.likely);
   builder.growEventsTo(FEWEST_EVENTS);
   builder.addDetails('chart', 'cycle');
   builder.growCodeTo(Math.min(codeHeights.first, MAX_EARLY_CODE_HEIGHT));
@@ -161,12 +163,17 @@ class LayoutBuilder {
 
   /**
    * Offers the turns all free lines, because they tell the run by themselves. That includes the blank line above each
-   * paragraph, which `fitStory` drops if the story gets too long.
+   * paragraph, which `fitStory` drops if the story gets too long. Long turns are cut to leave `codeHeight` lines for the
+   * code, but none is left out for it.
    */
-  addTurns(): void {
+  addTurns(codeHeight: number): void {
     if (!this.#story.turns) return;
-    const turnHeight = this.#freeLines(this.layout) + this.layout.details.length;
-    // People's notes come before the diagram, but not before the code of a handler that has thrown.
+    const free = this.#freeLines(this.layout) + this.layout.details.length;
+    // The turns have a title, and both they and the code have a blank line above them.
+    const least = this.#story.turns.turns.length + 1;
+    const besideCode = this.#freeLines(this.layout) - codeHeight - 2;
+    const turnHeight = codeHeight > 0 ? Math.min(free, Math.max(least, besideCode)) : free;
+    // People's notes come before the diagram, but not before the code.
     const noteHeight = this.#suspects.length > 0 ? 0 : turnHeight;
     this.layout = { ...this.layout, turnHeight, noteHeight };
   }

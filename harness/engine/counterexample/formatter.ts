@@ -23,6 +23,14 @@ export interface Formatter<Message extends { readonly type: string }> {
   readonly divides?: (trace: Trace, marks: readonly number[]) => NonNullable<Trace['turns']>;
   /** The requests that are still open at the end of a run. They're listed if the run is stuck, or had to be stopped. */
   readonly waiting?: (trace: Trace) => readonly WaitingRequest[];
+  /**
+   * In a project's stuck run: the steps in which a server had the request that `sentence` is about, and a word by which
+   * that request is recognised in a function's arguments. The code of one of those steps is listed.
+   */
+  readonly stuckRequest?: (
+    trace: Trace,
+    sentence: string,
+  ) => { readonly name: string; readonly steps: readonly TraceEvent[] } | undefined;
   /** For a run that's mostly idle traffic: the entries to tell and to step through, the most important first. */
   readonly highlights?: (trace: Trace) => readonly TraceEvent[] | undefined;
   /**

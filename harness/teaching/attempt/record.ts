@@ -2,6 +2,8 @@
 // attempt, a `Recorder` collects what that copy does in a replay, and `ownFunctions` tells their functions from the
 // given ones, so that only theirs are suspected.
 import type { JudgeOptions } from '../guarantee/judge.ts';
+import { findBlame, entriesOf } from '../projects/blamed-steps.ts';
+import { findProjectSuspects } from '../projects/suspects.ts';
 import { Recorder, type ProbeSite } from '../recording/recorder.ts';
 import { recordingOf } from '../recording/build-recording.ts';
 import { type Attempt, withoutTypes } from './load.ts';
@@ -12,8 +14,10 @@ export interface Given {
   readonly stub: string;
   /** The functions to write, such as `Acceptor.onPrepare`. */
   readonly steps: readonly string[];
-  /** A project is judged from outside, so its failures show long after the mistake. It has no suspects unless it throws. */
+  /** A project is judged from outside, so unless it throws, projects/suspects.ts chooses its suspects. */
   readonly isProject?: boolean;
+  /** In project 22, the given code that comes with a carried Raft. */
+  readonly carried?: string | undefined;
 }
 
 /**
@@ -22,23 +26,37 @@ export interface Given {
  */
 export function probeAttempt(
   attempt: Attempt,
-  { stub, steps, isProject }: Given,
+  { stub, steps, isProject, carried = '' }: Given,
 ): { readonly copy: Attempt; readonly record: NonNullable<JudgeOptions['record']> } {
   const { js, sites } = withProbes(attempt.code, attempt.js ?? withoutTypes(attempt));
   const recorder = new Recorder(sites);
-  const own = ownFunctions(sites, stub, steps);
+  const own = withoutCarried(ownFunctions(sites, stub, steps), carried);
   return {
     copy: { ...attempt, js, recorder },
     record({ trace, marks, line, how, sentence, play }) {
       const isStuck = how === 'stuck';
       if (trace === undefined)
-        return recordingOf(recorder.lastCalls(play), { marks, line, isStuck }, own);
+        return recordingOf(
+          recorder.lastCalls(play),
+          { marks, line, isStuck },
+          own,
+          isProject && line === undefined ? [] : undefined,
+        );
+      const isSeenFromOutside = isProject && trace.all('throw').length === 0;
+      const blame = isSeenFromOutside
+        ? findBlame(trace, marks, sentence ?? '', isStuck)
+        : undefined;
       let again: ReturnType<typeof play>;
-      const calls = recorder.callsIn(trace, marks, () => (again = play()));
+      const calls = recorder.callsIn(trace, marks, () => (again = play()), entriesOf(blame, trace));
       if (again?.length !== trace.length) return undefined;
-      const recording = recordingOf(calls, { trace, marks, line, isStuck, sentence }, own);
-      const hasThrown = trace.all('throw').length > 0;
-      return isProject && !hasThrown ? { ...recording, suspects: [] } : recording;
+      const run = { trace, marks, line, isStuck, sentence };
+      if (!isSeenFromOutside) return recordingOf(calls, run, own);
+      return recordingOf(
+        calls,
+        run,
+        own,
+        blame ? findProjectSuspects(calls, trace, blame, own) : [],
+      );
     },
   };
 }
@@ -69,6 +87,15 @@ function ownFunctions(
     if (site.name!.endsWith('.start') && isOpen && top.includes(site.text)) own.add(site);
   }
   return own;
+}
+
+/** Leaves out the functions that are still as they were given. Carrying renames the log's type `Message`. */
+function withoutCarried(own: ReadonlySet<ProbeSite>, carried: string): ReadonlySet<ProbeSite> {
+  const given = bare(carried).replaceAll('LogMessage', 'Message');
+  const isGiven = ({ text }: ProbeSite) =>
+    given.includes(bare(text).replaceAll('LogMessage', 'Message'));
+  const hasCarried = [...own].some(({ name }) => name?.startsWith('RaftServer.'));
+  return hasCarried ? new Set([...own].filter((site) => !isGiven(site))) : own;
 }
 
 const SECTION_HEADING = '// ── ';

@@ -17,6 +17,7 @@ export function recordingOf(
   calls: readonly FunctionCall[],
   run: FailedRunFacts,
   own: ReadonlySet<ProbeSite>,
+  suspects = findSuspectCalls(calls, run, own),
 ): Recording {
   const { trace, marks } = run;
   const effective = trace?.turns && withEffects(calls);
@@ -52,7 +53,7 @@ export function recordingOf(
         )
       : {};
   return {
-    suspects: findSuspectCalls(calls, run, own).map(({ call, remark }) => ({
+    suspects: suspects.map(({ call, remark }) => ({
       ...toRecordedCall(call),
       remark,
       callers: chainOf(call)

@@ -73,6 +73,9 @@ export class Recorder {
   #trace: Trace | undefined;
   /** Whether to record a call from outside the attempt. A check may play hundreds of runs before the one that fails. */
   #wants = () => false;
+  /** Whether the step that's running is blamed. Its calls are kept, however many others follow. */
+  #isBlamed = () => false;
+  readonly #blamedCalls = new Set<FunctionCall>();
   /** The calls that haven't returned. Undefined for one that isn't recorded. */
   readonly #stack: ({ readonly call: FunctionCall; statement?: RecordedStatement } | undefined)[] =
     [];
@@ -85,9 +88,14 @@ export class Recorder {
   /**
    * Replays a run with `play`, and returns the calls that are worth showing: those of its highlights, or else its last
    * calls up to the last mark. For a run in turns, they're the calls near each turn's start and end, and the last
-   * handler.
+   * handler. Calls that begin right after an entry in `blamed`, which has indexes of the trace, are always among them.
    */
-  callsIn(trace: Trace, marks: readonly number[], play: () => unknown): readonly FunctionCall[] {
+  callsIn(
+    trace: Trace,
+    marks: readonly number[],
+    play: () => unknown,
+    blamed: ReadonlySet<number> = new Set(),
+  ): readonly FunctionCall[] {
     const last = marks.length > 0 ? Math.max(...marks) : trace.length;
     const highlights = highlightsIn(trace, marks);
     const isWanted = (length: number) =>
@@ -103,7 +111,9 @@ export class Recorder {
         running.handler === '' ? isLatest : hosts?.includes(running.host) !== false;
       this.#trace = made;
       this.#calls = [];
-      this.#wants = () => isWanted(made.length) && isHere();
+      this.#blamedCalls.clear();
+      this.#isBlamed = () => blamed.has(made.length - 1);
+      this.#wants = () => (isWanted(made.length) || this.#isBlamed()) && isHere();
     };
     const calls = this.#during(() => withSettings({ onWorld }, play));
     const inHandlers = calls.filter(({ process }) => process !== '');
@@ -127,7 +137,12 @@ export class Recorder {
     play();
     this.#wants = () => false;
     this.#trace = undefined;
-    return this.#calls.slice(-MAX_CALLS);
+    return this.#keptCalls();
+  }
+
+  #keptCalls(): FunctionCall[] {
+    const first = this.#calls.length - MAX_CALLS;
+    return this.#calls.filter((call, nth) => nth >= first || this.#blamedCalls.has(call));
   }
 
   // The probes.
@@ -145,7 +160,8 @@ export class Recorder {
       statements: new Map(),
     };
     this.#stack.push({ call });
-    if (this.#calls.push(call) > 2 * MAX_CALLS) this.#calls.splice(0, MAX_CALLS);
+    if (this.#blamedCalls.size < MAX_CALLS && this.#isBlamed()) this.#blamedCalls.add(call);
+    if (this.#calls.push(call) > 3 * MAX_CALLS) this.#calls = this.#keptCalls();
   }
 
   leave(): void {

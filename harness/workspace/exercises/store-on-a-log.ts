@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { CodeFile, formatHeading } from '../../teaching/attempt/move-code.ts';
 import { importsIn } from '../../teaching/carry/imports.ts';
 import { ROOT } from '../system/paths.js';
-import type { Exercise } from './catalog.ts';
+import { type Exercise, exercises } from './catalog.ts';
 import { unwrittenStub } from './stub-in-git.ts';
 
 /**
@@ -22,4 +22,14 @@ export function storeOnALog(exercise: Exercise): string | undefined {
     stub.textOf(['Request', 'Answer', 'MAX_BYTES'].flatMap((name) => stub.named(name) ?? [])),
     store.without(imports).trim(),
   ].join('\n\n');
+}
+
+/** All given code that carrying brings into project 22: that of the store, and that of exercise 11. */
+export function givenWithCarriedLog(exercise: Exercise): string | undefined {
+  const store = storeOnALog(exercise);
+  if (store === undefined) return undefined;
+  const log = exercises().find(({ id }) => id === '11-replicated-log');
+  const stub = log ? unwrittenStub(log) : '';
+  // Without git, that stub is the attendee's own answer.
+  return stub.includes('todo(') ? `${stub}\n${store}` : store;
 }

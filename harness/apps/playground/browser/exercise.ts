@@ -43,6 +43,8 @@ export interface PageExercise {
   readonly blank?: string | undefined;
   /** In project 22, the code that receives a carried log. */
   readonly storeOnALog?: string | undefined;
+  /** In project 22, all given code that comes with a carried log, so that it's never listed as the attendee's. */
+  readonly carried?: string | undefined;
   /** The solution, for the last hint and the lab. Hand-outs and projects have none, and an outage's answer is in its hint. */
   readonly solution?: string | undefined;
   /** The solution and the stub for attempts that began with the given code of an earlier release, if that differs. */

@@ -12,11 +12,14 @@ export function allCallsIn({ steps }: Steps, { from, to }: TurnSpan): readonly R
 /**
  * The calls of a turn that are worth reading, in their order. Of those that take the same branches on one server, or have
  * the same values on several, only the first stays. A call without effects may be a wrong refusal or a wrong sum, so it stays
- * once for all servers. But it goes if it only returns an expression, whose value its caller shows.
+ * once for all servers. But it goes if it only returns an expression, whose value its caller shows. Given code is only
+ * shown if none of the reader's own ran.
  */
 export function callsOfTurn(recording: Steps, turn: TurnSpan): readonly RecordedCall[] {
   const alike = new Map<string, { readonly first: RecordedCall; times: number }>();
-  for (const call of allCallsIn(recording, turn)) {
+  const all = allCallsIn(recording, turn);
+  const own = all.filter(({ isOwn }) => isOwn);
+  for (const call of own.length > 0 ? own : all) {
     const { name, lines, affects } = call;
     if (affects === '' && isGetter(call)) continue;
     const branches = lines.map(({ line, values }) => [line, BRANCH.exec(values)?.[1]]);
@@ -29,6 +32,16 @@ export function callsOfTurn(recording: Steps, turn: TurnSpan): readonly Recorded
   return [...new Set(alike.values())].map(({ first, times }) =>
     times > 1 ? { ...first, title: `(1st of ${times}) ${first.title}` } : first,
   );
+}
+
+/** The suspects that ran in a turn, and then its other calls. */
+export function suspectsFirstIn(
+  recording: Pick<Recording, 'steps' | 'suspects'>,
+  turn: TurnSpan,
+): readonly RecordedCall[] {
+  const suspects = allCallsIn({ steps: [recording.suspects] }, turn);
+  const isSuspect = ({ nth }: RecordedCall) => suspects.some((it) => it.nth === nth);
+  return [...suspects, ...callsOfTurn(recording, turn).filter((call) => !isSuspect(call))];
 }
 
 function isGetter({ lines }: RecordedCall): boolean {

@@ -61,11 +61,16 @@ export class Recordings {
       this.current = recording;
       changed();
     };
-    const { tests, file, steps, isProject = false } = state.exercise;
+    const { tests, file, steps, isProject = false, carried } = state.exercise;
     this.#thread.postMessage({
       tests,
       attempt: { code: state.text, path: file },
-      given: { stub: findStubOf(state.exercise, state.text), steps: steps.flat(), isProject },
+      given: {
+        stub: findStubOf(state.exercise, state.text),
+        steps: steps.flat(),
+        isProject,
+        carried,
+      },
       run: shown instanceof ManualRun ? shown.run : shown,
     });
   }
