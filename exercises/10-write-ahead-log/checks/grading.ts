@@ -11,9 +11,12 @@ gradedBy({
   'survives-crashes': { explains: ['early', 'recovered'] },
   'torn-write': { explains: ['recovered'] },
   'damage-is-reported': { explains: ['recovered'] },
-  'goes-back': { explains: ['early', 'shown', 'recovered'] },
+  'goes-back': { invariants: ['cut'], explains: ['early', 'shown', 'recovered'] },
 
-  'any-crash': { invariants: ['early', 'shown', 'recovered'], covers },
+  'any-crash': { invariants: ['cut', 'early', 'shown', 'recovered'], covers },
 
-  'every-effect': { explains: ['early', 'shown', 'recovered'], covers: ['entries were recovered'] },
+  'every-effect': {
+    explains: ['cut', 'early', 'shown', 'recovered'],
+    covers: ['entries were recovered'],
+  },
 });

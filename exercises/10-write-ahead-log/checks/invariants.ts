@@ -16,13 +16,20 @@ import {
   wrongEntry,
 } from './wording.ts';
 
+/** Invariant: no client hears of a cut before it's flushed. */
+export const cutFlushedFirst: LogRule = (fact, { state: past }) => {
+  const action = actionIn(fact);
+  const removes = action?.does === 'says rewound' && (action.to ?? 0) < past.log.length;
+  return removes && past.cut !== 'done' ? cutTooEarly(action, past) : undefined;
+};
+
 /** Invariant: no client hears of a cut or an entry before it's flushed. The first `past.safe` entries are. */
-export const flushedFirst: LogRule = (fact, { state: past }, _next, trace) => {
+export const flushedFirst: LogRule = (fact, history, next, trace) => {
   const action = actionIn(fact);
   if (action === undefined) return undefined;
-  const removes = action.does === 'says rewound' && (action.to ?? 0) < past.log.length;
-  if (removes && past.cut !== 'done') return cutTooEarly(action, past);
-  return indexOf(past, action) < past.safe ? undefined : toldTooEarly(action, past, trace);
+  const past = history.state;
+  if (indexOf(past, action) >= past.safe) return toldTooEarly(action, past, trace);
+  return cutFlushedFirst(fact, history, next, trace);
 };
 
 /** Invariant: db recovers a prefix of its log with every entry that a client has heard of, or has a reason to stop. */

@@ -3,7 +3,7 @@ import { Protocol } from '#harness';
 import { KINDS } from './actions.ts';
 import { cluster, type LogProtocol, type LogRun, ManualFlushStore, messages } from './cluster.ts';
 import { gameVerbs, Model } from './game-verbs.ts';
-import { durable, flushedFirst, shown } from './invariants.ts';
+import { cutFlushedFirst, durable, flushedFirst, shown } from './invariants.ts';
 import { EMPTY, type LogRule, next } from './state.ts';
 import { variants } from './variants.ts';
 import { verbs } from './verbs.ts';
@@ -22,7 +22,13 @@ export function protocolsWith(flushesBeforeTelling: LogRule, recoversItsLog: Log
     // A 'step' is a call from the test, such as the one that damages the file.
     observes: [...KINDS, 'step'] as const,
     state: { initial: () => EMPTY, next },
-    invariants: { early: flushesBeforeTelling, shown, recovered: recoversItsLog },
+    // A cut has a name of its own, and comes first, so that a slip in `truncateFrom` leaves `flush-first` green.
+    invariants: {
+      cut: cutFlushedFirst,
+      early: flushesBeforeTelling,
+      shown,
+      recovered: recoversItsLog,
+    },
     // The file is too long for a sentence, and the diagram shows it.
     showDisk: () => undefined,
     obligations: [],

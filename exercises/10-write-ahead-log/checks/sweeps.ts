@@ -1,7 +1,7 @@
 // Sweeps: each plays a short schedule once for every odd value, every tear or every damaged character. The rows have
 // no cells, so the invariants judge them. A first run often finds out what the attempt's file looks like.
 // An entry is `a=blue`, and its record is what the attempt writes to the file for it. ▒ and \0 are a crash's noise.
-import { crashesInRareSteps, crashRow, isWritten, LARGE, row } from '#harness';
+import { crashesInRareSteps, crashRow, LARGE, row } from '#harness';
 import { cluster, HOLES, type LogProtocol } from './cluster.ts';
 import { fileOf, tearableLength } from './disk-faults.ts';
 import { LINE_BREAKS, long, LONGEST_COPY, ODD_VALUES } from './values.ts';
@@ -22,29 +22,27 @@ const FIRST_ENTRY = ['alice sets a=blue', 'db flushes'];
 /** Shows whether the log still works after a fault. */
 const ONE_MORE_ENTRY = ['alice sets f=ink', 'db flushes', 'db crashes'];
 
+/** For each odd value, the rows that write it. The last is a copy of a record. */
+const ODD_WRITES = [
+  ...ODD_VALUES.map((value) => [`alice sets a=${value}`]),
+  [...FIRST_ENTRY, 'bob copies a record to b'],
+];
+
+/** Each odd value survives a crash. */
+export function withEveryValueRecovered(wal: LogProtocol): void {
+  for (const writes of ODD_WRITES) playRows(wal, ...writes, 'db flushes', 'db crashes');
+}
+
 /**
  * Each odd value survives crashes and rewinds. If a store miscounts its length, a cut lands in the wrong place. The next
  * append may show that or hide it, so the crash comes once before it, and once after it.
  */
 export function withEveryValue(wal: LogProtocol): void {
-  const copy = ['alice sets a=blue', 'db flushes', 'bob copies a record to b'];
   const cut = ['bob sets b=red', 'bob rewinds by 1'];
-  const append = ['bob sets c=green', 'db flushes'];
-  for (const writes of [...ODD_VALUES.map((value) => [`alice sets a=${value}`]), copy]) {
-    playRows(wal, ...writes, 'db flushes', 'db crashes');
-    // A rewind needs the last step.
-    isWritten(() => {
-      playRows(
-        wal,
-        ...writes,
-        ...cut,
-        ...append,
-        'db crashes',
-        'bob rewinds by 1',
-        ...ONE_MORE_ENTRY,
-      );
-      playRows(wal, ...writes, ...cut, 'db crashes');
-    });
+  const append = ['bob sets c=green', 'db flushes', 'db crashes'];
+  for (const writes of ODD_WRITES) {
+    playRows(wal, ...writes, ...cut, ...append, 'bob rewinds by 1', ...ONE_MORE_ENTRY);
+    playRows(wal, ...writes, ...cut, 'db crashes');
   }
 }
 

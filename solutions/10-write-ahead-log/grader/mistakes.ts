@@ -141,7 +141,31 @@ export default mistakes({
     breaks: 'goes-back',
     lesson: 'Indexes begin at 0, so `truncateFrom(1)` leaves one entry.',
   },
-
+  'leaves one line too many in the file': {
+    edit: ['keepLines(index)', 'keepLines(index + 1)'],
+    breaks: 'goes-back',
+    lesson: 'All looks well until the next restart, which brings that entry back.',
+  },
+  'keeps its chain of checksums across a cut': {
+    edit: [
+      ['  waiting: string[] = [];', "  waiting: string[] = [];\n  last = checksum('');"],
+      [
+        'this.file.append(toRecord(entry));',
+        'this.file.append(toRecord(this.last + entry));\n    this.last = checksum(entry);',
+      ],
+      [
+        'this.entries = whole.map(toEntry);',
+        `this.entries = whole.map(toEntry).map((text) => {
+      if (!text.startsWith(this.last)) throw new Damaged('chain');
+      this.last = checksum(text.slice(4));
+      return text.slice(4);
+    });`,
+      ],
+    ],
+    breaks: 'goes-back',
+    lesson:
+      'Each record names the checksum of the entry before it. After a cut, that has to be the last entry that stays.',
+  },
   'empties the file if there is nothing to remove': {
     edit: [
       'this.file.keepLines(index);',
@@ -158,7 +182,7 @@ export default mistakes({
       'this.file.keepLines(index);',
       "this.file.cut(new TextEncoder().encode(this.entries.map(toRecord).join('')).length);",
     ],
-    breaks: 'survives-crashes',
+    breaks: 'goes-back',
     lesson:
       'An é is one character, but two bytes. So the cut leaves something behind, and the next entry continues it.',
   },
@@ -181,7 +205,7 @@ export default mistakes({
         'this.entries = whole.map(toEntry);\n    this.sizes = whole.map((line) => line.length + 1);',
       ],
     ],
-    breaks: 'survives-crashes',
+    breaks: 'goes-back',
     lesson:
       'An emoji is one code point, but `length` and `cut` count two characters. So the cut takes the end of a record that should stay.',
   },
@@ -192,7 +216,7 @@ export default mistakes({
     const end = this.entries.map(toRecord).join('').length;
     this.file.cut(first === undefined ? end : this.file.read().indexOf(toRecord(first)));`,
     ],
-    breaks: 'survives-crashes',
+    breaks: 'goes-back',
     lesson: 'Two entries can be the same, and `indexOf` finds the first one. Count instead.',
   },
   'empties the file, and writes the rest again': {
@@ -433,13 +457,13 @@ export default mistakes({
   },
   'remembers where entries ended before a cut': {
     edit: keepsOffsets(''),
-    breaks: 'survives-crashes',
+    breaks: 'goes-back',
     lesson:
       'A cut has to shorten the list of offsets as well. Otherwise the next cut uses an old one.',
   },
   'keeps its offsets when it removes all entries': {
     edit: keepsOffsets('if (index > 0) this.ends.splice(index);\n    '),
-    breaks: 'survives-crashes',
+    breaks: 'goes-back',
     lesson:
       'Going back to 0 is a cut like any other. If the old offsets stay, the next cut lands in the wrong place.',
   },
@@ -527,7 +551,7 @@ export default mistakes({
     }`,
       ],
     ],
-    breaks: 'survives-crashes',
+    breaks: 'goes-back',
     lesson:
       'A crash can also hit the rare step that tidies up the file, and then everything is gone. Only cut off what has to go.',
   },
