@@ -1,6 +1,5 @@
 // Finds the faults of a failed run that no process can have noticed, such as the jump of a clock that isn't read again.
 // A counterexample leaves them out, because its reader would look for the bug in them. The trace itself keeps them.
-import { describeFault, type Fault } from '../faults/plan.ts';
 import type { ProcessId } from '../simulator/process.ts';
 import type { Trace, TraceEvent } from '../simulator/trace.ts';
 
@@ -20,27 +19,8 @@ export function findUnnoticedFaults(trace: Trace, marks: readonly number[]): Rea
   return new Set(indexes.filter((fault) => !fault.some((index) => marks.includes(index))).flat());
 }
 
-/**
- * Whether a planned fault is one of the `unnoticed` entries, or falsifies a clock that's never used. Shrinking removes
- * most such faults, but a stored run is replayed as it is, also with code that has changed since.
- */
-export function isUnnoticed(fault: Fault, trace: Trace, unnoticed: ReadonlySet<number>): boolean {
-  if (fault.kind === 'clock-offset' || fault.kind === 'clock-drift') {
-    const { kind, process } = fault;
-    const hasTimer = trace.all('timer-set').some((set) => set.process === process);
-    const isUsed = readsClock(trace, process) || (kind === 'clock-drift' && hasTimer);
-    return trace.processes.includes(process) && !isUsed;
-  }
-  const begins = trace.events.filter((event) => {
-    if (!('atMs' in fault) || event.at !== fault.atMs) return false;
-    if (event.kind === 'cut') return describeFault(fault).startsWith(`${event.text},`);
-    return event.kind === fault.kind && 'process' in fault && event.process === fault.process;
-  });
-  return begins.length > 0 && begins.every(({ index }) => unnoticed.has(index));
-}
-
 /** Whether a process has read its clock after an entry, or at all. */
-function readsClock(trace: Trace, id: ProcessId, after = -1): boolean {
+export function readsClock(trace: Trace, id: ProcessId, after = -1): boolean {
   return (trace.lastClockReads[trace.processes.indexOf(id)] ?? -1) > after;
 }
 

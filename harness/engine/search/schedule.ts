@@ -1,7 +1,8 @@
 // Puts the generated lists of a counterexample, such as its calls and its faults, into words for a report.
 import type { ScheduleList } from '../counterexample/report.ts';
-import { findUnnoticedFaults, isUnnoticed } from '../counterexample/unnoticed-faults.ts';
-import { type Fault, FAULT_KINDS } from '../faults/plan.ts';
+import { findUnnoticedFaults, readsClock } from '../counterexample/unnoticed-faults.ts';
+import type { Trace } from '../simulator/trace.ts';
+import { describeFault, type Fault, FAULT_KINDS } from '../faults/plan.ts';
 import type { RunFailure } from '../checks/failure.ts';
 import type { GivenCheck } from '../checks/given.ts';
 import type { StoredLists } from './random-search.ts';
@@ -34,6 +35,25 @@ function noticed(items: readonly object[], failure: RunFailure | undefined): rea
   if (trace === undefined || traces.length > 1) return items;
   const unnoticed = findUnnoticedFaults(trace, marks);
   return items.filter((item) => !(isFault(item) && isUnnoticed(item, trace, unnoticed)));
+}
+
+/**
+ * Whether a planned fault is one of the `unnoticed` entries, or falsifies a clock that's never used. Shrinking removes
+ * most such faults, but a stored run is replayed as it is, also with code that has changed since.
+ */
+function isUnnoticed(fault: Fault, trace: Trace, unnoticed: ReadonlySet<number>): boolean {
+  if (fault.kind === 'clock-offset' || fault.kind === 'clock-drift') {
+    const { kind, process } = fault;
+    const hasTimer = trace.all('timer-set').some((set) => set.process === process);
+    const isUsed = readsClock(trace, process) || (kind === 'clock-drift' && hasTimer);
+    return trace.processes.includes(process) && !isUsed;
+  }
+  const begins = trace.events.filter((event) => {
+    if (!('atMs' in fault) || event.at !== fault.atMs) return false;
+    if (event.kind === 'cut') return describeFault(fault).startsWith(`${event.text},`);
+    return event.kind === fault.kind && 'process' in fault && event.process === fault.process;
+  });
+  return begins.length > 0 && begins.every(({ index }) => unnoticed.has(index));
 }
 
 function isFault(item: object): item is Fault {

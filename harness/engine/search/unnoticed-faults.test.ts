@@ -3,8 +3,8 @@ import type { RunFailure } from '../checks/failure.ts';
 import { faultPlans } from '../faults/fault-plans.ts';
 import { describeFault, type Fault } from '../faults/plan.ts';
 import { simulate } from '../faults/simulate.ts';
-import { pictureOf, writeReport } from '../search/describe-failure.ts';
-import { scheduleOf } from '../search/schedule.ts';
+import { pictureOf, writeReport } from './describe-failure.ts';
+import { scheduleOf } from './schedule.ts';
 import { Process } from '../simulator/process.ts';
 import type { Simulation } from '../simulator/simulation.ts';
 
