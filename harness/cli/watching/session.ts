@@ -6,7 +6,7 @@ import { environment } from '../../base/invocation.js';
 import type { RoomLink } from '../../apps/room/room-link.ts';
 import type { Exercise } from '../../workspace/exercises/catalog.ts';
 import { course } from '../../workspace/exercises/course.ts';
-import { shownLast } from '../../workspace/progress/last-failure.ts';
+import { rememberIfMended, shownLast } from '../../workspace/progress/last-failure.ts';
 import { finishedCore } from '../../workspace/progress/finished-core.ts';
 import { greenExercises, rememberGreen, workOn } from '../../workspace/progress/progress.ts';
 import { type ExerciseResult, run, type RunOptions } from '../../workspace/runner/run.ts';
@@ -36,6 +36,7 @@ export async function test(
   const holds = result.verdict === 'holds';
   workOn(exercise);
   rememberGreen(exercise, holds);
+  rememberIfMended(result);
   if (holds) green.add(exercise.id);
   else green.delete(exercise.id);
   room?.tell(result);

@@ -29,6 +29,8 @@ export interface StoredFailure {
   readonly from?: string | undefined;
   /** The run that failed, if it was generated or searched for. */
   readonly failing?: Failing | undefined;
+  /** Whether its guarantee has held since. The run can still be replayed, but no screen returns to it by itself. */
+  readonly isMended?: true;
 }
 
 type Asked = Pick<RunOptions, 'from' | 'runs'>;
@@ -62,7 +64,16 @@ export function rememberFailure(
     .filter((result) => !findUnreadable(result))
     .map((result) => failureIn(result, asked, focus))
     .find(Boolean);
-  if (failure !== undefined) store(FILE, failure);
+  if (failure !== undefined) return store(FILE, failure);
+  for (const result of results) rememberIfMended(result, asked.from);
+}
+
+/** Notes that the last failure is mended, if its guarantee holds in this result. */
+export function rememberIfMended({ exercise, guarantees }: ExerciseResult, from?: string): void {
+  const failure = lastFailureOf(exercise, from);
+  if (failure === undefined || failure.isMended) return;
+  if (guarantees.some(({ id, verdict }) => id === failure.guarantee && verdict === 'holds'))
+    store(FILE, { ...failure, isMended: true });
 }
 
 /** Copies a run that can't be played to where the next failure won't replace it. Returns the sentence that says where. */
@@ -76,9 +87,10 @@ function store(file: string, failure: StoredFailure): void {
   remember(file, `${JSON.stringify(failure, undefined, 2)}\n`);
 }
 
-/** The guarantee whose story was on the screen last, if it was about this exercise. */
+/** The guarantee whose story was on the screen last, if it was about this exercise and hasn't held since. */
 export function shownLast(exercise: Exercise, from?: string): string | undefined {
-  return lastFailureOf(exercise, from)?.guarantee;
+  const failure = lastFailureOf(exercise, from);
+  return failure?.isMended ? undefined : failure?.guarantee;
 }
 
 /** The last failure, if it's about this exercise and this folder of attempts. */
@@ -89,7 +101,7 @@ export function lastFailureOf({ id }: Exercise, from?: string): StoredFailure | 
 
 /** Forgets an exercise's failure when its file is replaced: hints and replays mustn't be about the code that's gone. */
 export function forgetFailure(exercise: Exercise): void {
-  if (shownLast(exercise) !== undefined) forget(FILE);
+  if (lastFailureOf(exercise) !== undefined) forget(FILE);
 }
 
 /** @throws UserError if there's none, or it can't be read */
