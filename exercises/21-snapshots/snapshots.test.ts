@@ -56,7 +56,7 @@ class TimedServer extends RaftServer {
   }
   endStep(): void {
     const { lastApplied: applied, log } = this;
-    this.note(`is at entry ${applied}`, { applied, cutUpTo: log.offset });
+    this.note(`lastApplied = ${applied}`, { applied, cutUpTo: log.offset });
     this.setTimer('tick', this.state === 'leader' ? 50 : 150 + 150 * this.random());
   }
 }

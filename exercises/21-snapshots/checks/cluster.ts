@@ -59,7 +59,7 @@ export function serverWith(steps: number) {
 
     override compact(): void {
       super.compact();
-      this.note(`has cut up to ${this.log.offset}`, noted(this, 'compacts'));
+      this.note(`log.offset = ${this.log.offset}`, noted(this, 'compacts'));
     }
 
     override catchUp(follower: ProcessId, next: number): void {
@@ -76,7 +76,7 @@ export function serverWith(steps: number) {
     override onSnapshot(snapshot: Snapshot, leader: ProcessId): void {
       if (steps < STEP.onSnapshot) return this.confirm(leader, this.lastApplied);
       super.onSnapshot(snapshot, leader);
-      this.noteForChecks('installs', 'is at entry');
+      this.noteForChecks('installs', 'lastApplied =');
     }
 
     override becomeLeader(): void {
@@ -126,9 +126,9 @@ export function serverWith(steps: number) {
       const { lastApplied, values, replies, log } = this;
       step();
       if (lastApplied !== this.lastApplied || values !== this.values || replies !== this.replies)
-        this.noteForChecks('installs', 'is at entry');
+        this.noteForChecks('installs', 'lastApplied =');
       else if (log !== this.log)
-        this.note(`has cut up to ${this.log.offset}`, noted(this, 'compacts'));
+        this.note(`log.offset = ${this.log.offset}`, noted(this, 'compacts'));
     }
 
     private noteForChecks(does: Noted['does'], words: string): void {

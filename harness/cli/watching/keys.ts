@@ -135,14 +135,15 @@ export function footerOf(
   return [...(isNew ? [...groupOf(exercise), WATCHING(exercise)] : advice), keyRow(keys)];
 }
 
-/** `The core: 00, 01, 02, 05, 06. This one needs 00.` */
+/** `The core: exercises 00, 01, 02, 05, 06. This one needs 00.` */
 function groupOf({ id }: Exercise): readonly string[] {
   const { modules } = course();
   const own = modules.find((each) => each.id === id);
   if (own === undefined) return [];
   const members = modules.filter(({ group }) => group === own.group).map(digitsOf);
   const needs = own.needs.length > 0 ? ` This one needs ${own.needs.join(' and ')}.` : '';
-  return [`${own.group}: ${members.join(', ')}.${needs}`];
+  const noun = members.length === 1 ? 'exercise' : 'exercises';
+  return [`${own.group}: ${noun} ${members.join(', ')}.${needs}`];
 }
 
 const WATCHING = ({ folder, file }: Exercise): string =>

@@ -38,10 +38,10 @@ const within = (budgets: Budgets) =>
 
 test('a pass says its bounds, and which timer never fired', async () => {
   expect((await within({})).tried).toBe(
-    "all 2 states, with 0 crashes, 0 repeats and 0 timeouts. These bounds never let the timer 'retry' fire.",
+    "all 2 states, with 0 crashes, 0 network duplicates and 0 timeouts. These bounds never let the timer 'retry' fire.",
   );
   expect((await within({ timeouts: 1 })).tried).toBe(
-    'all 4 states, with 0 crashes, 0 repeats and up to 1 timeout.',
+    'all 4 states, with 0 crashes, 0 network duplicates and up to 1 timeout.',
   );
 });
 

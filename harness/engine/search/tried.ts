@@ -12,7 +12,7 @@ export function noteTimer(timers: FiredTimers, name: string, hasFired: boolean):
   timers.set(name, hasFired || timers.get(name) === true);
 }
 
-/** Where model checking stopped: `all 13 states, with 0 crashes, 0 repeats and 0 timeouts.` */
+/** Where model checking stopped: `all 13 states, with 0 crashes, 0 network duplicates and 0 timeouts.` */
 export function whatWasTried(
   { states, all }: { readonly states: number; readonly all: boolean },
   models: readonly Budgets[],
@@ -37,6 +37,6 @@ export function whatWasTried(
 const BUDGET_NOUNS = [
   ['loses', 'lost message', 'lost messages'],
   ['crashes', 'crash', 'crashes'],
-  ['copies', 'repeat', 'repeats'],
+  ['copies', 'network duplicate', 'network duplicates'],
   ['timeouts', 'timeout', 'timeouts'],
 ] as const;
