@@ -1,6 +1,6 @@
 // The CAP table of the test file has a row for each mode. Its first four columns are requests, such as `n1 reads`, while
 // n1 is partitioned from n2 and n3. The last two are the verdicts of the report. Each cell says yes or no.
-import { list, readSchedule, refuseCell, unexpected, violated } from '#harness';
+import { judgeRow, list, readSchedule, refuseCell, unexpected, violated } from '#harness';
 import { came, named, operations } from '../../shared/client-operations.ts';
 import type { Mode } from '../cap-lab.ts';
 import { isLocal } from './cluster.ts';
@@ -30,7 +30,11 @@ export function checkRowOf(
       value: i === 0 ? 'new' : 'newer',
     };
   });
-  const drawn = [...(rows.find(({ deed }) => deed === mode)?.answers.values() ?? [])];
+  const row = rows.find(({ deed }) => deed === mode) ?? {
+    deed: mode,
+    answers: new Map<string, string>(),
+  };
+  const drawn = [...row.answers.values()];
   // The mode alone decides who gets an answer, and so whether the run is available.
   const isAnswered = asked.map(({ node, op }) => node !== 'n1' || isLocal(mode, op));
   for (const [i, is] of [...isAnswered, !isAnswered.includes(false)].entries()) {
@@ -60,5 +64,6 @@ export function checkRowOf(
   const what = `In mode ${mode}, while n1 was cut off, ${list(all.map((each) => `${named(each)} ${came(each)}`))}`;
   const so = `That run was${linearizable ? '' : "n't"} linearizable`;
   const fail = linearizable ? unexpected : violated;
-  fail(`${what}. ${so}, but in this mode it should${linearizable ? "n't" : ''} be.`, trace);
+  const sentence = `${what}. ${so}, but in this mode it should${linearizable ? "n't" : ''} be.`;
+  judgeRow(table, row, () => fail(sentence, trace));
 }

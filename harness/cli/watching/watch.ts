@@ -15,6 +15,7 @@ import {
 import { indexedSharedFiles } from '../../workspace/exercises/test-imports.ts';
 import { typeErrorIn } from '../../workspace/exercises/type-error.ts';
 import { nextBet } from '../../workspace/progress/bets.ts';
+import { greenBeforeSentences, rememberGreenSteps } from '../../workspace/progress/green-steps.ts';
 import {
   type StoredFailure,
   failureIn,
@@ -68,7 +69,12 @@ export function watch(exercise: Exercise, isAsked: boolean, session: WatchSessio
       // A save in the middle of a run makes that one pointless.
       running.abort();
       const { signal } = (running = new AbortController());
-      const source = { path: exercise.stub, code: codeIn(exercise.stub) };
+      const code = codeIn(exercise.stub);
+      const source = {
+        path: exercise.stub,
+        code,
+        greenBefore: greenBeforeSentences(exercise, code),
+      };
       const recordOnce = recordingOnce();
       let early: Outcome | undefined;
       const onFirstFailure = async (focus: Outcome) => {
@@ -90,6 +96,8 @@ export function watch(exercise: Exercise, isAsked: boolean, session: WatchSessio
       // A failure that's on the screen already is a verdict on this save, whatever other guarantees have run into.
       const typingError = early ? undefined : findHalfTyped(result);
       if (typingError) return view.halfTyped(typingError, keysWhileTyping(view.shown));
+      await rememberGreenSteps(result, code);
+      if (signal.aborted) return;
       const movesOn = holds && runs === 1 && !isAsked;
       if (movesOn && !result.awaitsOwnTests) return leave('green');
       const focus = focusOf(result.guarantees, early?.id);
@@ -138,6 +146,7 @@ export function watch(exercise: Exercise, isAsked: boolean, session: WatchSessio
         result,
         focus: focusOf(result.guarantees),
         bet: undefined,
+        greenBefore: undefined,
       });
       if (!signal.aborted) view.say(known ? STILL_FAILS : FOUND, 'soak');
     };

@@ -33,7 +33,7 @@ import type { FailureDiagnosis } from '../counterexample/failure-facts.ts';
 /** What went wrong in one run of a check. `how` is the kind of failure, and `marks` are the trace entries that show it. */
 export interface RunFailure extends Pick<
   Finding,
-  'sentence' | 'how' | 'diagnosis' | 'where' | 'trace' | 'marks' | 'chart'
+  'sentence' | 'how' | 'diagnosis' | 'where' | 'tableRow' | 'trace' | 'marks' | 'chart'
 > {
   readonly invariant?: string | undefined;
   readonly cycle?: Evidence['cycle'];
@@ -78,6 +78,7 @@ export function runCheckOnce(
     return {
       ...classifyFailure(error),
       row: Object(error).failedWords,
+      tableRow: Object(error).tableRow,
       traces: settings.traces?.slice(),
     };
   } finally {

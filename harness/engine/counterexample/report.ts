@@ -32,6 +32,7 @@ export interface Finding {
   readonly diagnosis?: FailureDiagnosis | undefined;
   /** File and line in the code under test, if it came from there. */
   readonly where?: string | undefined;
+  readonly tableRow?: Story['tableRow'];
   readonly trace?: Trace | undefined;
   /** In place of a trace. */
   readonly chart?: Chart | undefined;
@@ -103,6 +104,7 @@ function partsOf(finding: Finding, { plain = false, width = WIDTH }: ReportForma
     heading: `${MARKS[how] ?? '✗'} ${id}   ${promise}`,
     sentence: shorten(wholeSentence(finding), MAX_SENTENCE),
     place: where === undefined ? [] : [`at ${where}`],
+    ...(finding.tableRow && { tableRow: finding.tableRow }),
     turns: turns.length > 0 ? { turns, before } : undefined,
     details,
   };

@@ -9,6 +9,8 @@ export interface Story {
   readonly sentence: string;
   /** The lines below the sentence that point into the code. They're never wrapped, so that editors can open a path. */
   readonly place: readonly string[];
+  /** The row of a table that expected something else. */
+  readonly tableRow?: TableRow | undefined;
   readonly turns?: TurnList | undefined;
   /** The paragraphs above the run, in their order. */
   readonly details: readonly Detail[];
@@ -19,6 +21,16 @@ export interface Story {
   readonly isUnmarked?: boolean | undefined;
   /** Whether the report's reader wrote the test. Where text scrolls, its run may then be longer than a page. */
   readonly isOwnTest?: boolean;
+}
+
+/** A row of a table in a test file. Compiled checks don't know its line, so a screen searches the file for `upTo`. */
+export interface TableRow {
+  /** The row's action and its cells. */
+  readonly words: readonly string[];
+  /** The text of the table, up to the end of this row. */
+  readonly upTo: string;
+  /** The file and the line where the table's guarantee is declared. */
+  readonly declaredAt?: string | undefined;
 }
 
 export interface Detail {

@@ -36,11 +36,12 @@ export function playSideBySide(rows: readonly Row[], builders: readonly (() => R
 }
 
 /**
- * Gives an error its `failedRow`, counted from 0, and that row's `failedWords`. After the last row come the final
+ * Gives an error its `failedRow`, counted from 0, that row as `playedRow`, and its `failedWords`. After the last row come the final
  * checks.
  */
 function inRow(value: number, row: Row | undefined, error: unknown): unknown {
   Reflect.defineProperty(Object(error), 'failedRow', { value, configurable: true });
+  Reflect.defineProperty(Object(error), 'playedRow', { value: row, configurable: true });
   const words = row && [row.deed, ...row.answers.values()];
   Reflect.defineProperty(Object(error), 'failedWords', { value: words, configurable: true });
   return error;

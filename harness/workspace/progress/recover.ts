@@ -34,12 +34,14 @@ async function clearUp(folder: string): Promise<void> {
   const { close, placeNewFile, planIn, sortOut } = await import('./replace-attempts.ts');
   const { offerRestore } = await import('./kept-attempts.ts');
   const { forgetFailure } = await import('./last-failure.ts');
+  const { forgetGreenSteps } = await import('./green-steps.ts');
   const plan = planIn(folder);
   if (plan !== undefined) {
     const planned = exercisesAndOutages().filter(({ id }) => plan.ids.includes(id));
     for (const exercise of planned) {
       if (!existsSync(exercise.stub)) placeNewFile(folder, exercise);
       forgetFailure(exercise);
+      forgetGreenSteps(exercise);
     }
     const where = offerRestore(sortOut(plan, planned)) || ` ${NOT_MOVED}\n`;
     printError(

@@ -8,6 +8,7 @@ import { type Exercise } from '../exercises/catalog.ts';
 import { blankOf } from '../exercises/blank.ts';
 import { stubInGit } from '../exercises/stub-in-git.ts';
 import { discard, keepAttempt, type KeptAttempt, keptAttempts } from './kept-attempts.ts';
+import { forgetGreenSteps } from './green-steps.ts';
 import { forgetFailure } from './last-failure.ts';
 import { ROOT, STATE_DIR } from '../system/paths.js';
 import { remove, removeFile } from '../../base/platform/files.js';
@@ -68,7 +69,10 @@ export function replaceAttempts(
     const cure = REFUSED.has(code) ? 'close the file and make it writable' : 'make room in .kata';
     throw new UserError(`${AS_IT_WAS}\n(${message})`, `${cure}, then ${command}`);
   }
-  for (const { exercise } of replacements) forgetFailure(exercise);
+  for (const { exercise } of replacements) {
+    forgetFailure(exercise);
+    forgetGreenSteps(exercise);
+  }
   tell({ kept: sortOut(plan, changed), changed });
   close(folder);
 }

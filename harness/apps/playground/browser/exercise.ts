@@ -6,7 +6,7 @@ import type { CompiledTests } from '../../../teaching/attempt/load.ts';
 import type { StepFunctions } from '../../../teaching/attempt/steps.ts';
 import { writtenSteps } from './build/scans.ts';
 import type { Outcome } from '../../../teaching/guarantee/judge.ts';
-import { type Mark, markOf } from '../../../teaching/marking/mark.ts';
+import { type Mark, markOf, type StepProgress } from '../../../teaching/marking/mark.ts';
 import type { PageLab } from './lab/page-lab.ts';
 import type { GoodRun } from '../../../teaching/tour/tour.ts';
 
@@ -143,11 +143,12 @@ export function findTodoSteps(text: string): readonly TodoStep[] {
 export type ExerciseColumns = Readonly<Record<string, readonly unknown[]>>;
 
 /** The points that an attempt's text has earned with these outcomes. */
-export function markFor(
-  { promises, steps }: PageExercise,
-  text: string,
-  outcomes: readonly Outcome[],
-): Mark {
+export function markFor(exercise: PageExercise, text: string, outcomes: readonly Outcome[]): Mark {
+  return markOf(outcomes, progressIn(exercise, text));
+}
+
+/** How far some code has got with an exercise's steps. */
+export function progressIn({ promises, steps }: PageExercise, text: string): StepProgress {
   const needs = Object.fromEntries(promises.map(({ id, steps = 'all' }) => [id, steps]));
-  return markOf(outcomes, { written: writtenSteps(text, steps), needs });
+  return { written: writtenSteps(text, steps), needs };
 }

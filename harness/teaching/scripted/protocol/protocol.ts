@@ -10,6 +10,7 @@ import type { ProcessId } from '../../../engine/simulator/process.ts';
 import { settings } from '../../../engine/simulator/run-settings.ts';
 import type { Trace } from '../../../engine/simulator/trace.ts';
 import { backwards, type Row, type Schedule } from '../schedule.ts';
+import { quotingFailedRow } from '../cells.ts';
 import { playSideBySide, type RowPlayer } from '../side-by-side.ts';
 import { VALUES, withValueNames } from '../values.ts';
 import { crashesInRareSteps, RESTART } from '../walks/crash.ts';
@@ -71,28 +72,30 @@ export class Protocol<M extends Typed, Name extends string, S = unknown, C = unk
    * with each crash that a row `crashes anywhere` stands for.
    */
   schedule(text: string): () => void {
-    return () => {
-      const table = this.#interpreter.read(text);
-      for (const [nth, rows] of (this.#definition.variants?.(table) ?? [table.rows]).entries()) {
-        const start = () => this.#startTable({ ...table, rows });
-        if (nth > 0) {
-          this.#follow(start(), rows);
-          continue;
-        }
-        let run!: Run<M, S, C>;
-        const twin = () => this.#playerOf((run = start()));
-        playSideBySide(rows, [twin, twin]);
-        this.#disturb(run, start, rows);
+    return () => quotingFailedRow(text, () => this.#playVariants(text));
+  }
+
+  #playVariants(text: string): void {
+    const table = this.#interpreter.read(text);
+    for (const [nth, rows] of (this.#definition.variants?.(table) ?? [table.rows]).entries()) {
+      const start = () => this.#startTable({ ...table, rows });
+      if (nth > 0) {
+        this.#follow(start(), rows);
+        continue;
       }
-      if (!usage?.isSolution) return;
-      const play = (rows: readonly Row[]) => {
-        const [variant = rows] = this.#definition.variants?.({ ...table, rows }) ?? [];
-        const run = this.#startTable({ ...table, rows: variant });
-        this.#follow(run, variant);
-        return run.trace;
-      };
-      declareCells(usage, table.rows, (deed) => this.#interpreter.parse(deed), play);
+      let run!: Run<M, S, C>;
+      const twin = () => this.#playerOf((run = start()));
+      playSideBySide(rows, [twin, twin]);
+      this.#disturb(run, start, rows);
+    }
+    if (!usage?.isSolution) return;
+    const play = (rows: readonly Row[]) => {
+      const [variant = rows] = this.#definition.variants?.({ ...table, rows }) ?? [];
+      const run = this.#startTable({ ...table, rows: variant });
+      this.#follow(run, variant);
+      return run.trace;
     };
+    declareCells(usage, table.rows, (deed) => this.#interpreter.parse(deed), play);
   }
 
   /** Plays a table just as it's drawn. */
@@ -100,8 +103,10 @@ export class Protocol<M extends Typed, Name extends string, S = unknown, C = unk
     const table = this.#interpreter.read(text);
     const start = () => this.#startTable(table);
     const run = start();
-    this.#follow(run, table.rows);
-    this.#disturb(run, start, table.rows);
+    quotingFailedRow(text, () => {
+      this.#follow(run, table.rows);
+      this.#disturb(run, start, table.rows);
+    });
   }
 
   /**
@@ -115,7 +120,7 @@ export class Protocol<M extends Typed, Name extends string, S = unknown, C = unk
       for (const variant of nth === 0 ? directions : [directions[nth % 2]!]) {
         const run = this.#startTable(table);
         Object.assign(run.values, withValueNames(values, this.#valueNamesIn(table.rows)));
-        this.#follow(run, variant);
+        quotingFailedRow(text, () => this.#follow(run, variant));
         run.calmUntil(() => false, AFTERMATH_MS);
       }
     }

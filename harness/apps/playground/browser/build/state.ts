@@ -6,6 +6,10 @@ import {
 } from '../../../../teaching/guarantee/achievement.ts';
 import type { Outcome } from '../../../../teaching/guarantee/judge.ts';
 import { keepIfStorable } from '../../../../teaching/guarantee/stored-run.ts';
+import {
+  type GreenBefore,
+  greenBeforeSentence,
+} from '../../../../teaching/attempt/green-before.ts';
 import type { Link } from '../../link.ts';
 import { type PageExercise, findStubOf, findTodoSteps } from '../exercise.ts';
 import type { ManualRun } from '../judge/play.ts';
@@ -13,7 +17,7 @@ import type { WarmUpQuestion, WarmUpReply } from '../learn/question.ts';
 import { questions } from '../questions.ts';
 import { stepsNamed } from '../../../../teaching/marking/mark.ts';
 import { ignoresStub } from './without-steps.ts';
-import { findStubChanges } from './scans.ts';
+import { findStubChanges, writtenSteps } from './scans.ts';
 import type { StubChanges } from '../../../../teaching/attempt/stub-changes.ts';
 
 export type Tab = 'task' | 'result' | 'hints';
@@ -37,6 +41,8 @@ export interface State {
   readonly chosen: string | undefined;
   /** A broken guarantee that holds since the last change. */
   readonly repaired: string | undefined;
+  /** What was green before later steps were written, since this text was opened. */
+  readonly greenBefore: GreenBefore;
 
   /** What the attempt answers to the warm-up question, in an exercise whose first step answers it. */
   readonly answer: string | undefined;
@@ -85,6 +91,7 @@ export function initialState(exercise: PageExercise, text: string): State {
     trouble: undefined,
     chosen: undefined,
     repaired: undefined,
+    greenBefore: {},
     answer: undefined,
     // An outage's task is to prevent the run that Result shows.
     tab: exercise.outage ? 'result' : 'task',
@@ -170,6 +177,14 @@ export function shownOutcome(state: State): Outcome | undefined {
     (each) => isBroken(each) && each.shownBy === undefined,
   );
   return outcomes.get(chosen) ?? broken ?? outcomes.get(repaired);
+}
+
+/** A sentence if the shown guarantee is red now, but was green before a later step was written. */
+export function shownGreenBefore(state: State): string | undefined {
+  const { exercise, text, greenBefore, isWithoutSteps } = state;
+  const { id = '', verdict } = (paneOf(state) === 'run' && shownOutcome(state)) || {};
+  if (isWithoutSteps || (verdict !== 'violated' && verdict !== 'error')) return undefined;
+  return greenBeforeSentence(greenBefore[id], writtenSteps(text, exercise.steps));
 }
 
 /** The outcome of the model-checked guarantee, whose steps people can choose. */

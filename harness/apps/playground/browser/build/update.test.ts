@@ -11,6 +11,7 @@ import {
   paneOf,
   playOf,
   shownEarlyScorecard,
+  shownGreenBefore,
   shownOutcome,
   showsEvents,
   type State,
@@ -105,6 +106,22 @@ test("a red last level shows its scorecard only beside verdicts on today's code"
   expect(shown(last)).toBeUndefined();
   expect(shown(judged('ticks', 'violated'), last, done, chose('merges'))).toBeUndefined();
   expect(shown(judged('ticks', 'holds'), last, done, edited('changed'))).toBeUndefined();
+});
+
+test('a guarantee that a later step has turned red says so, unless other code has come in', () => {
+  const code = (merge: string) => `function tick(t) { return t; }\nfunction merge(t) { ${merge}; }`;
+  const exercise = {
+    ...clock,
+    stub: code("todo('2', 'merge')"),
+    steps: [['tick'], ['merge']],
+    promises: clock.promises.map((each, i) => ({ ...each, steps: `${i + 1}` })),
+  };
+  const text = code('return t');
+  const green = [judged('ticks', 'holds'), judged('merges', 'to do'), done];
+  const said = (change: PageEvent) =>
+    shownGreenBefore(after(exercise, ...green, change, judged('ticks', 'violated'), done).state);
+  expect(said(edited(text))).toContain('green before you wrote step 2');
+  expect(said({ kind: 'stored', text })).toBeUndefined();
 });
 
 /** The model checker's verdict on the outage. */

@@ -1,8 +1,9 @@
 // How the state of Build changes. Nothing here touches the page, the storage, the worker or a timer:
 // `updateState` returns such effects as data, and `workbench.ts` performs them.
 import type { Outcome } from '../../../../teaching/guarantee/judge.ts';
+import { updateGreenBefore } from '../../../../teaching/attempt/green-before.ts';
 import type { Link } from '../../link.ts';
-import { type PageExercise, markFor } from '../exercise.ts';
+import { type PageExercise, markFor, progressIn } from '../exercise.ts';
 import { ManualRun } from '../judge/play.ts';
 import {
   initialState,
@@ -97,7 +98,7 @@ export function updateState(state: State, event: PageEvent): Update {
       return edit(state, event.text);
     case 'stored':
       return [
-        { ...state, text: event.text },
+        { ...state, text: event.text, greenBefore: {} },
         { kind: 'edit', text: event.text },
       ];
     case 'link arrived': {
@@ -110,6 +111,7 @@ export function updateState(state: State, event: PageEvent): Update {
         arrived,
         chosen,
         outcomes: new Map(),
+        greenBefore: {},
         play: undefined,
       });
     }
@@ -211,7 +213,7 @@ function edit(state: State, text: string): Update {
 
 function replace(state: State, text: string): Update {
   return [
-    { ...state, text },
+    { ...state, text, greenBefore: {} },
     { kind: 'replace', text },
     { kind: 'edit', text },
   ];
@@ -318,10 +320,13 @@ function record(state: State, report: ThreadMessage): Update {
       return [{ ...idle, trouble: { sentence } }];
     }
     case 'done': {
-      const { points } = markFor(state.exercise, state.text, outcomesInOrder(state));
-      const keep = { kind: 'keep points', points } as const;
-      if (!isAllGreen(state)) return [idle, keep];
-      const finished = state.hasFinished ? idle : { ...withTab(idle, 'result'), hasFinished: true };
+      const { exercise, text } = state;
+      const all = outcomesInOrder(state);
+      const keep = { kind: 'keep points', points: markFor(exercise, text, all).points } as const;
+      const greenBefore = updateGreenBefore(state.greenBefore, all, progressIn(exercise, text));
+      const done = { ...idle, greenBefore };
+      if (!isAllGreen(state)) return [done, keep];
+      const finished = state.hasFinished ? done : { ...withTab(done, 'result'), hasFinished: true };
       return [finished, keep, { kind: 'mark done' }];
     }
     case 'stopped':

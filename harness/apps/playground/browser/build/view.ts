@@ -19,6 +19,7 @@ import {
   hasFailure,
   outcomesInOrder,
   paneOf,
+  shownGreenBefore,
   shownOutcome,
   type State,
   stepsLeft,
@@ -137,10 +138,8 @@ function showHeadline(state: State): void {
   // The pane may still be scrolled to the end of the last run, which would hide a new headline.
   if (element('say').textContent.trim() !== say) element('outcome').scrollTop = 0;
   fill('say', [pane === 'green' ? ICONS.tick : '', say]);
-  fill(
-    'more',
-    more || (outcome?.verdict === 'violated' && rule ? `The rule: ${rule.promise}` : ''),
-  );
+  const why = more || (outcome?.verdict === 'violated' && rule ? `The rule: ${rule.promise}` : '');
+  fill('more', [why, shownGreenBefore(state)].filter(Boolean).join('\n'));
   element('told').className = pane === 'green' ? 'built' : look;
   element('say').classList.toggle('long', say.length > MAX_LARGE_HEADLINE);
 }
