@@ -6,7 +6,7 @@ import { environment } from '../../base/invocation.js';
 import type { RoomLink } from '../../apps/room/room-link.ts';
 import type { Exercise } from '../../workspace/exercises/catalog.ts';
 import { course } from '../../workspace/exercises/course.ts';
-import { rememberIfMended, shownLast } from '../../workspace/progress/last-failure.ts';
+import { rememberIfMended, stillRed } from '../../workspace/progress/last-failure.ts';
 import { finishedCore } from '../../workspace/progress/finished-core.ts';
 import { greenExercises, rememberGreen, workOn } from '../../workspace/progress/progress.ts';
 import { type ExerciseResult, run, type RunOptions } from '../../workspace/runner/run.ts';
@@ -30,7 +30,7 @@ export async function test(
   { green, room }: WatchSession,
   options: RunOptions = {},
 ): Promise<ExerciseResult> {
-  const first = shownLast(exercise);
+  const first = stillRed(exercise);
   const [result] = (await run([exercise], { ...options, first })) as [ExerciseResult];
   if (options.signal?.aborted) return result;
   const holds = result.verdict === 'holds';

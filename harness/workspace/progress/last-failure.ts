@@ -31,6 +31,8 @@ export interface StoredFailure {
   readonly failing?: Failing | undefined;
   /** Whether its guarantee has held since. The run can still be replayed, but no screen returns to it by itself. */
   readonly isMended?: true;
+  /** Whether the guarantee only waited for an unwritten step. */
+  readonly isToDo?: true;
 }
 
 type Asked = Pick<RunOptions, 'from' | 'runs'>;
@@ -42,7 +44,7 @@ export function failureIn(
   focus = focusOf(guarantees),
 ): StoredFailure | undefined {
   if (focus === undefined) return undefined;
-  const { id: guarantee, seed, failing } = focus;
+  const { id: guarantee, seed, failing, verdict } = focus;
   return {
     exercise: exercise.id,
     tests: versionOf(exercise),
@@ -51,6 +53,7 @@ export function failureIn(
     runs,
     from,
     failing: keepIfStorable(failing),
+    ...(verdict === 'to do' && { isToDo: true }),
   };
 }
 
@@ -91,6 +94,11 @@ function store(file: string, failure: StoredFailure): void {
 export function shownLast(exercise: Exercise, from?: string): string | undefined {
   const failure = lastFailureOf(exercise, from);
   return failure?.isMended ? undefined : failure?.guarantee;
+}
+
+/** The guarantee that `npm start` stays with: the one that was shown last, if it has been red ever since. */
+export function stillRed(exercise: Exercise): string | undefined {
+  return lastFailureOf(exercise)?.isToDo ? undefined : shownLast(exercise);
 }
 
 /** The last failure, if it's about this exercise and this folder of attempts. */
