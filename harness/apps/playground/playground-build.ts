@@ -68,7 +68,6 @@ export async function buildPlayground(
       all.push({
         ...whole,
         isCore: group === CORE,
-        isProject: isProject(exercise),
         ...extras,
       });
     } catch (error) {
@@ -150,6 +149,7 @@ async function exerciseOnPage(exercise: Exercise, site: LinkTargets): Promise<On
     promises: guaranteeTable(exercise).map(({ id, promise, steps }) => ({ id, promise, steps })),
     testFile: { name: basename(exercise.test), source: readFileSync(exercise.test, 'utf8') },
     blank: blankOf(exercise),
+    isProject: isProject(exercise),
     storeOnALog: storeOnALog(exercise),
     carried: givenWithCarriedLog(exercise),
     solution,

@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest';
 import type { Recording } from '../../engine/counterexample/code-listing/recording.ts';
+import { suspectedTurn } from '../../engine/counterexample/code-listing/turn-calls.ts';
 import { movePosition, stepLines } from './stepping.ts';
-import { suspectedTurn, type TurnView } from './turn-pages.ts';
+import type { TurnView } from './turn-pages.ts';
 
 const texts = (word: string) => Array.from({ length: 60 }, (_, i) => `${word}${i}`);
 const facts = texts('fact').map((text) => ({ about: 's1', text }));

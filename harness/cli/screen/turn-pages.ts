@@ -16,15 +16,6 @@ type Block = readonly string[];
 export type TurnView = 'code' | 'values';
 export const TURN_KEYS: Readonly<Record<string, TurnView>> = { c: 'code', v: 'values' };
 
-/** The index of the turn in which the first suspect ran, or else that of the last turn. */
-export function suspectedTurn({ turns = [], suspects }: Recording): number {
-  const entry = suspects[0]?.entry ?? Infinity;
-  return Math.max(
-    0,
-    turns.findLastIndex(({ from }) => from <= entry),
-  );
-}
-
 /** One turn as pages that fit the room. Without a view, it's the summary: what changed, and the messages. */
 export function turnPages(
   recording: Recording,

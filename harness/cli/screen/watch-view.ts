@@ -5,6 +5,7 @@ import { print } from '../../base/invocation.js';
 import type { Outcome } from '../../teaching/guarantee/judge.ts';
 import type { WindowSize } from '../../engine/counterexample/window-size.ts';
 import type { Recording } from '../../engine/counterexample/code-listing/recording.ts';
+import { suspectedTurn } from '../../engine/counterexample/code-listing/turn-calls.ts';
 import type { TypingError } from '../../workspace/runner/half-typed.ts';
 import type { Exercise } from '../../workspace/exercises/catalog.ts';
 import type { ExerciseResult } from '../../workspace/runner/run.ts';
@@ -16,7 +17,7 @@ import { typingErrorLines } from './location.ts';
 import { Pager } from './pager.ts';
 import { drawResult } from './screen.ts';
 import { movePosition, type RecordingPosition, stepLines } from './stepping.ts';
-import { suspectedTurn, type TurnView } from './turn-pages.ts';
+import type { TurnView } from './turn-pages.ts';
 import { width } from '../../workspace/terminal/plain.ts';
 import { failureFactsOf } from '../../engine/counterexample/failure-facts.ts';
 

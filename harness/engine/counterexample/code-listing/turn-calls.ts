@@ -34,6 +34,15 @@ export function callsOfTurn(recording: Steps, turn: TurnSpan): readonly Recorded
   );
 }
 
+/** The index of the turn in which the first suspect ran, or else that of the last turn. */
+export function suspectedTurn({ turns = [], suspects }: Recording): number {
+  const entry = suspects[0]?.entry ?? Infinity;
+  return Math.max(
+    0,
+    turns.findLastIndex(({ from }) => from <= entry),
+  );
+}
+
 /** The suspects that ran in a turn, and then its other calls. */
 export function suspectsFirstIn(
   recording: Pick<Recording, 'steps' | 'suspects'>,
@@ -42,6 +51,11 @@ export function suspectsFirstIn(
   const suspects = allCallsIn({ steps: [recording.suspects] }, turn);
   const isSuspect = ({ nth }: RecordedCall) => suspects.some((it) => it.nth === nth);
   return [...suspects, ...callsOfTurn(recording, turn).filter((call) => !isSuspect(call))];
+}
+
+/** All calls of a turn for an editor, which scrolls to the first. So the suspects come before the others. */
+export function callsToLight(recording: Recording, turn: TurnSpan): readonly RecordedCall[] {
+  return allCallsIn({ steps: [recording.suspects, ...recording.steps] }, turn);
 }
 
 function isGetter({ lines }: RecordedCall): boolean {

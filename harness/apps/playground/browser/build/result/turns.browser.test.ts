@@ -66,6 +66,7 @@ describe.skipIf(lacksChromium)(`arrow keys go through the turns${ifSkipped}`, ()
 
   async function stepThrough(page: Page) {
     await page.getByText('ran receive(').first().waitFor({ state: 'attached' });
+    await page.getByRole('radio').first().check();
     await page.getByRole('radio').first().focus();
     let read = '';
     for (const turn of await page.getByRole('radio').all()) {
@@ -82,14 +83,18 @@ describe.skipIf(lacksChromium)(`arrow keys go through the turns${ifSkipped}`, ()
   }
 
   test('in the playground', async () => {
-    await stepThrough(await openResult(store, WITHOUT_DISK, options));
+    const page = await openResult(store, WITHOUT_DISK, options);
+    await page.getByText('ran receive(').first().waitFor({ state: 'attached' });
+    // The page opens at the turn of the wrong answer.
+    expect(await page.getByRole('radio').last().isChecked()).toBe(true);
+    await stepThrough(page);
   });
 
-  test('in a trace, which blames no function', async () => {
+  test('in a trace, which lists the function that answered', async () => {
     const [result] = await run([store], { from, only: 'survives-restarts', trace: true });
     const outcome = result!.guarantees[0]!;
     const recording = await record(store, outcome, { from });
-    expect(recording?.suspects).toEqual([]);
+    expect(recording?.suspects[0]?.name).toBe('Server.receive');
     const { trace, sentence } = outcome.picture!;
     const about = { ...outcome, title: store.title, sentence, recording };
     save(
