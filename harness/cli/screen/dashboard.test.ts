@@ -42,13 +42,12 @@ test.each([
   [80, 5],
   [40, 8],
 ])(
-  'in %i columns and %i rows, a failure has a whole location for each listing, or one for all',
+  'in %i columns and %i rows, a failure has one whole location for all its listings',
   (columns, rows) => {
     const shown = { exercise, result, focus, recording, path: exercise.stub, footer: ['keys'] };
     const lines = dashboard(shown, { rows, columns });
     const locations = lines.filter((line) => /single-value-paxos\.ts:\d+(,|$)/.test(line));
-    const listings = lines.filter((line) => line.includes(' ran '));
-    expect(locations).toHaveLength(Math.max(1, listings.length));
+    expect(locations).toHaveLength(1);
     expect(locations[0]?.length).toBeLessThan(columns);
     expect(lines.length).toBeLessThanOrEqual(rows);
   },

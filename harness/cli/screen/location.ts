@@ -11,14 +11,15 @@ import { visible } from '../../workspace/terminal/visible.ts';
 import { outlineOf } from '../../teaching/attempt/outline.ts';
 import { isTooOdd } from '../../teaching/attempt/steps.ts';
 
-/** Gives each suspect the location that its listing shows. */
+/** Gives the first suspect the location that its listing shows. The others are in the same file, and have line numbers. */
 export function locateListings(
   path: string,
   code: string | undefined,
   suspects: readonly RecordedCall[],
   size: WindowSize,
 ): readonly RecordedCall[] {
-  return suspects.map((call) => {
+  return suspects.map((call, nth) => {
+    if (nth > 0) return call;
     const line = call.lines[0]?.line ?? findDeclaration(call.name, code ?? '');
     return { ...call, location: fitLocation('', line ? `${path}:${line}` : path, size) };
   });

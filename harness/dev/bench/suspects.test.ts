@@ -21,10 +21,15 @@ test.each([
 test.each([
   ['that called it', '02', 'chooses a version each time it has R replies'],
   ['of an earlier mark', '06', "doesn't vote for itself"],
-  ['that left a change unsaved', '06', "doesn't save a higher term"],
-])('without room beside the run, the window names the function %s', async (_, number, title) => {
+])('below a long first function, the window lists the one %s', async (_, number, title) => {
   const exercise = findExercise(number);
-  expect((await shownOf(exercise, await findMistake(exercise, title))).found).toBe('by name');
+  expect((await shownOf(exercise, await findMistake(exercise, title))).found).toBe('at once');
+});
+
+test('without room beside the run, the window names the function that left a change unsaved', async () => {
+  const exercise = findExercise('06');
+  const mistake = await findMistake(exercise, "doesn't save a higher term");
+  expect((await shownOf(exercise, mistake)).found).toBe('by name');
 });
 
 test.each([
@@ -134,7 +139,7 @@ test("Raft's Figure 8 has its election, the server that can still win, and the f
   const { screen, found, cutTo } = await shownOf(exercise, mistake);
   expect(screen).toMatch(/ms +s1 +s2 +s3\n[^]*leads term 4[^]*: 2b[^]*✗ .*applies b/);
   expect(screen).toContain('s1 [1a 2b]   s2 [1a 2b]   s3 [1a 3c]');
-  expect([found, cutTo]).toEqual(['at once', 9]);
+  expect([found, cutTo]).toEqual(['at once', 6]);
 });
 
 test("the puzzle of two elections has both of them, the brokers' logs, and the faulty line", async () => {
@@ -316,4 +321,41 @@ test.each([
 ])('%s, "%s": the diagram has the event whose code is listed', async (number, title, both) => {
   const exercise = findExercise(number);
   expect((await shownOf(exercise, await findMistake(exercise, title))).screen).toMatch(both);
+});
+
+test('if the state is broken right after a restart, the code of that restart comes first', async () => {
+  const screen = await screenAfter('21', 'half-installed', [
+    'if (saved !== undefined) this.load(saved);',
+    'if (saved !== undefined) Object.assign(this, { ...saved, lastApplied: saved.index });',
+  ]);
+  expect(/ ms ran (\w+)/.exec(screen)?.[1]).toBe('recover');
+});
+
+test('the last writer of the state is listed, if a leader runs against itself', async () => {
+  const screen = await screenAfter('06', 'majority-wins', ["this.cancelTimer('election');", '']);
+  expect(screen).toMatch(/ran onElectionTimeout[^]*ran becomeLeader/);
+});
+
+test('a handler comes before its helper without branches', async () => {
+  const head = 'onHeartbeatTimeout(): void {';
+  const screen = await screenAfter('06', 'steps-down', [
+    head,
+    `${head} return this.sendHeartbeats();`,
+  ]);
+  expect(screen).toMatch(/ran onHeartbeatTimeout[^]*ran sendHeartbeats/);
+});
+
+test('a read that skipped its write-back is listed beside the later one', async () => {
+  const head = 'writeBack(operation: Operation, latest: Versioned): void {';
+  const skip = '\nif (latest.value === null) return this.respond(null);';
+  const screen = await screenAfter('03', 'new-old-inversion', [head, head + skip]);
+  expect(screen).toContain('true: latest.value null');
+});
+
+test('the line that saved the value which the sentence names is recalled', async () => {
+  const screen = await screenAfter('12', 'forgets', [
+    '{ reply, at };',
+    '{ reply, at: this.now() };',
+  ]);
+  expect(screen).toMatch(/saved\s+(\d+)[^]*line \d+ had set this.state.done.* at: \1 /);
 });

@@ -27,7 +27,7 @@ function call(name: string, from: number, length: number) {
 const suspects = [call('vote', 10, 2), call('save', 20, 1), call('start', 30, 1)];
 
 test('a small window has the sentence, the most relevant events, one function and the names of the others', () => {
-  expect(fitStory(story, { rows: 13, columns: 80 }, suspects).join('\n')).toBe(`\
+  expect(fitStory(story, { rows: 12, columns: 80 }, suspects).join('\n')).toBe(`\
  ✗ one-vote   A server votes once in a term.
    s1 voted for s2 in term 4, and later for s3 in the same term, although it has
    one vote.
@@ -38,18 +38,20 @@ test('a small window has the sentence, the most relevant events, one function an
       39  ● votes
           … 27 events left out at ⋮
    s1 ran vote():
-     10  act();
-     11  act();
+     10  act();   11 act();
    Or see save (line 20), start (line 30)`);
 });
 
-test('the second function waits for eight events, and the third for the whole story', () => {
-  const shown = (rows: number) => fitStory(story, { rows, columns: 80 }, suspects).join();
-  expect(shown(19)).not.toContain('ran save');
-  expect(shown(20)).toContain('ran save');
-  expect(layOut(story, { rows: 20, columns: 80 }, suspects).events).toBe(8);
-  expect(shown(99)).not.toContain('ran start');
-  expect(wholeStory(story, 80, suspects).join()).toMatch(/(● votes[^●]*){30}ran start/);
+test('the second function gets its own rows after six events, the third after eight, and the fourth only in the whole story', () => {
+  const four = [...suspects, call('stop', 40, 1)];
+  const shown = (rows: number) => fitStory(story, { rows, columns: 80 }, four).join();
+  const events = (rows: number) => layOut(story, { rows, columns: 80 }, four).events;
+  expect(shown(18)).toMatch(/ran save.*Or see start/);
+  expect([18, 20].map(events)).toEqual([6, 8]);
+  expect(shown(20)).not.toContain('ran start');
+  expect(shown(22)).toContain('ran start');
+  expect(shown(99)).not.toContain('ran stop');
+  expect(wholeStory(story, 80, four).join()).toMatch(/(● votes[^●]*){30}ran stop/);
 });
 
 test('a deciding value gets a row before other values do', () => {

@@ -57,6 +57,8 @@ export function layOut(
   builder.addDetails('chart', 'cycle');
   builder.growCodeTo(Math.min(codeHeights.first, MAX_EARLY_CODE_HEIGHT));
   builder.addOverview();
+  builder.growEventsTo(eventsBeforeSecondSuspect(story));
+  builder.growCodeTo(codeHeights.two);
   builder.growEventsTo(ENOUGH_EVENTS);
   builder.growCodeTo(codeHeights.likely);
   builder.unpackOverview();
@@ -66,6 +68,12 @@ export function layOut(
   builder.addDetails('schedule');
   builder.growEventsTo(Infinity);
   return builder.layout;
+}
+
+/** A run with many marks needs more events to connect them. */
+function eventsBeforeSecondSuspect({ run }: Story): number {
+  const marks = run?.rows.filter(({ lines }) => lines[0]?.startsWith('✗')).length ?? 0;
+  return marks > FEWEST_EVENTS ? ENOUGH_EVENTS : FEW_EVENTS;
 }
 
 /**
@@ -216,13 +224,15 @@ class LayoutBuilder {
 
 /** The event that violates the property, its trigger, and one event that it contradicts. */
 const FEWEST_EVENTS = 3;
+/** So many events usually come before the code of a second suspect. */
+const FEW_EVENTS = 6;
 /** With fewer events, a diagram rarely shows a cause. */
 const ENOUGH_EVENTS = 8;
 /** An own test usually has no formatter, so its messages take several lines. That mustn't cost it events. */
 const OWN_TEST_EVENTS = 40;
 
 // Heights are in lines.
-/** The code gets no more than this until the run has `ENOUGH_EVENTS`. */
+/** The code gets no more than this until the run has `FEW_EVENTS`. */
 const MAX_EARLY_CODE_HEIGHT = 13;
 /** What a large screen shows without scrolling. */
 const PAGE_HEIGHT = 40;

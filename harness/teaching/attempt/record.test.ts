@@ -104,13 +104,19 @@ test('tests for other types of message are left out, unless none matched', () =>
   expect(dispatch('pang')).toContain("=== 'ping'");
 });
 
-test('a second function is whole or only named, and takes no line from the first', () => {
+test('a second function takes no line from the first, and is only named if it has no room', () => {
   const { shown } = ran(`\nconst a = half(4);\nreturn a;}
     function half(n: number) {\nconst b = n / 2;\nreturn b;`);
   expect(shown(6)).toMatch(/ran run\(\):\n.*\n.*\n.*ran half\(n 4\):\n.*\n.*$/);
   for (const rows of [4, 5])
     expect(shown(rows)).toMatch(/ran run\(\):\n.*\n.*\n +Or see half \(line 6\)$/);
   expect(shown(3)).toMatch(/ran run\(\):\n.*\n.*return a.*$/);
+});
+
+test('a long second function keeps its end, and counts the lines above', () => {
+  const { shown } = ran(`\nreturn sum();}
+    function sum() {\nconst a = 1;\nconst b = 2;\nif (!a) return 0;\nif (b) return a + b;`);
+  expect(shown(5)).toMatch(/ran sum\(\), 2 earlier lines not shown:\n.*if \(!a\).*\n.*if \(b\)/);
 });
 
 test('without room, the plain statements of a second function share a row', () => {
@@ -189,6 +195,16 @@ test.each([
   const { copy, record } = probeAttempt(attempt, { stub: fileWith(stubBody), steps: ['run'] });
   const play = exportsOf(copy, evaluate).run as () => undefined;
   expect(record({ marks: [], play })?.suspects.map(({ name }) => name)).toEqual(names);
+});
+
+test("without git, a function that a step calls isn't listed if its heading says that it's given", () => {
+  const code = 'export function run() { given(); }\n// ── Given\nfunction given() { return 1; }';
+  const { copy, record } = probeAttempt(
+    { code, path: 'attempt.ts' },
+    { stub: code, steps: ['run'] },
+  );
+  const play = exportsOf(copy, evaluate).run as () => undefined;
+  expect(record({ marks: [], play })?.suspects.map(({ name }) => name)).toEqual(['run']);
 });
 
 test.each([

@@ -74,11 +74,11 @@ function ownFunctions(
   const isGiven = ({ text }: ProbeSite) => given.includes(bare(text));
   const own = new Set(functions.filter((site) => steps.includes(site.name!) || !isGiven(site)));
   // Without git, the attempt stands in for its stub, so the functions that the attendee added look as if they were
-  // given. Then every function that a step calls, directly or not, may be theirs.
+  // given. Then every function that a step calls, directly or not, may be theirs, unless a heading says otherwise.
   const stubHasAnswers = [...own].some((site) => isGiven(site) && !site.text.includes('todo('));
   if (stubHasAnswers)
     for (const caller of own)
-      for (const site of functions)
+      for (const site of functions.filter((it) => !isUnderGivenHeading(it, stub)))
         if (caller.text.includes(`${site.name!.split('.').at(-1)}(`)) own.add(site);
   // No step calls `start`, but a stub may leave it empty for people to fill in, above the headings of its given code.
   const [top = ''] = stub.split(SECTION_HEADING);
@@ -96,6 +96,13 @@ function withoutCarried(own: ReadonlySet<ProbeSite>, carried: string): ReadonlyS
     given.includes(bare(text).replaceAll('LogMessage', 'Message'));
   const hasCarried = [...own].some(({ name }) => name?.startsWith('RaftServer.'));
   return hasCarried ? new Set([...own].filter((site) => !isGiven(site))) : own;
+}
+
+/** Given code may have headings for its topics, too, so it reaches down to the next heading that says "Yours". */
+function isUnderGivenHeading({ text }: ProbeSite, stub: string): boolean {
+  const sections = stub.slice(0, Math.max(0, stub.indexOf(text))).split(SECTION_HEADING);
+  const last = sections.slice(1).findLast((it) => /^(Given|Nothing to write|Yours)/.test(it));
+  return last !== undefined && !last.startsWith('Yours');
 }
 
 const SECTION_HEADING = '// ── ';

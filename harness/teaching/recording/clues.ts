@@ -76,6 +76,13 @@ export function rankByClues(evidence: CallEvidence): readonly FunctionCall[] {
   return evidence.calls.toSorted((a, b) => (weights.get(b) ?? 0) - (weights.get(a) ?? 0));
 }
 
+/** Whether a handler that ran to its end, before the restart of `main`'s process, left a change unsaved. */
+export function hasUnsavedChange(evidence: CallEvidence): boolean {
+  return callsByClue(evidence)['left a change unsaved'].some(
+    (call) => !chainOf(call).some(isCutShort),
+  );
+}
+
 /** For each clue, the calls to which it applies. A call's `from` and `to` are indexes in the trace. */
 function callsByClue({
   calls,
@@ -200,7 +207,7 @@ function unsavedAmong(
 }
 
 /** The field to which an initializer gives its first value, as `fieldsOf` names it. */
-function fieldOf({ site }: FunctionCall): string {
+export function fieldOf({ site }: FunctionCall): string {
   return `this.${site.name?.split('.').at(-1)}`;
 }
 

@@ -1,6 +1,7 @@
 // Guesses which of the attendee's functions caused a failure, so that the report can list them. It first finds the
 // `main` call, which threw or led to the entry that the check marked. A call that threw comes first, or else one that
-// left something undone (omissions.ts). clues.ts ranks the rest, but whatever the clues say, `main` is among the suspects.
+// left something undone (omissions.ts). clues.ts ranks the rest, and listing-order.ts decides which of the best get the
+// first places. Whatever they say, `main` is among the suspects.
 import type { Trace, TraceEvent } from '../../engine/simulator/trace.ts';
 import { focusOn } from '../../engine/counterexample/folding.ts';
 import { culpritOf } from '../../engine/counterexample/culprit.ts';
@@ -13,8 +14,10 @@ import {
   workOf,
   doesWork,
   isBlindCheck,
+  ranCondition,
 } from './calls.ts';
 import { type CallEvidence, rankByClues } from './clues.ts';
+import { orderForListing } from './listing-order.ts';
 import { omissionIn } from './omissions.ts';
 import type { FunctionCall, ProbeSite } from './recorder.ts';
 
@@ -66,19 +69,21 @@ export function findSuspectCalls(
   const isCertain = trace === undefined || culprit?.kind === 'throw';
   const omission = isCertain ? undefined : omissionIn(evidence);
   const first = isCertain ? main : omission?.call;
-  const ranked = [...(first ? [first] : []), ...rankByClues(evidence)];
-  // A screen lists two calls, and one of them has to be from the blamed event. At a restart, that's `main` itself,
-  // because the clues prefer calls that did something, and a restart often fails by doing nothing.
+  const best = distinctCalls(rankByClues(evidence), MAX_CANDIDATES);
+  const ranked = [...(first ? [first] : []), ...orderForListing(best, evidence)];
+  // A screen has room for two calls, and one of them has to be from the blamed event. At a restart, that's `main`
+  // itself, because the clues prefer calls that did something, and a restart often fails by doing nothing. But a stuck
+  // run may end in any event, so that one only counts if it decided something.
   const trigger = triggerOf(main, evidence.events);
   const isAtEvent = (call: FunctionCall) => triggerOf(call, evidence.events) === trigger;
-  const needsMain =
-    trigger?.kind === 'restart' || !distinctCalls(ranked).slice(0, 2).some(isAtEvent);
-  const likely = distinctCalls(needsMain ? ranked.toSpliced(1, 0, main) : ranked);
+  const lacksEvent = !distinctCalls(ranked, 2).some(isAtEvent) && (!isStuck || ranCondition(main));
+  const needsMain = trigger?.kind === 'restart' || lacksEvent;
+  const likely = distinctCalls(needsMain ? ranked.toSpliced(1, 0, main) : ranked, MAX_RANKED);
   const kept = includeMain(likely, evidence);
+  const recall = (call: FunctionCall) =>
+    recallMarkedArrival(call, evidence) ?? recallNamedValue(call, evidence);
   return kept.map((call, nth) =>
-    call === omission?.call
-      ? omission
-      : { call, remark: nth === 0 ? recallMarkedArrival(call, evidence) : undefined },
+    call === omission?.call ? omission : { call, remark: nth === 0 ? recall(call) : undefined },
   );
 }
 
@@ -104,10 +109,38 @@ function recallMarkedArrival(
   return `An earlier call got the marked message: ${differences.join(', ')}.`;
 }
 
-/** The first few calls, without those that only repeat the code of earlier ones. */
-function distinctCalls(calls: readonly FunctionCall[]): readonly FunctionCall[] {
+/**
+ * A function is listed once, with the values of one call. If the failure names a number that an earlier marked call has
+ * put into a field instead, this says which line did that.
+ */
+function recallNamedValue(
+  call: FunctionCall,
+  { marked, events, sentence = '' }: CallEvidence,
+): string | undefined {
+  const earlier = marked.find(
+    ({ site, process, from }) => site === call.site && process === call.process && from < call.from,
+  );
+  if (earlier === undefined) return undefined;
+  const named: readonly string[] = sentence.match(LONG_NUMBER) ?? [];
+  for (const [statement, { values }] of earlier.statements)
+    for (const [probe, value] of values) {
+      const later = call.statements.get(statement)?.values.get(probe);
+      if (probe.role !== 'sets' || !probe.text.startsWith('this.') || later === undefined) continue;
+      if (!value.match(LONG_NUMBER)?.some((it) => named.includes(it) && !later.includes(it)))
+        continue;
+      const at = Math.round(triggerOf(earlier, events)?.at ?? 0);
+      return `At ${at} ms, line ${statement.line} had set ${probe.text} to ${value}.`;
+    }
+  return undefined;
+}
+
+/** A shorter number may be in a sentence by chance. */
+const LONG_NUMBER = /\d{4,}/g;
+
+/** The first `count` calls, without those that only repeat the code of earlier ones. */
+function distinctCalls(calls: readonly FunctionCall[], count: number): readonly FunctionCall[] {
   const kept: FunctionCall[] = [];
-  for (const call of calls) if (kept.length < MAX_RANKED && addsTo(kept, call)) kept.push(call);
+  for (const call of calls) if (kept.length < count && addsTo(kept, call)) kept.push(call);
   return kept;
 }
 
@@ -130,7 +163,9 @@ function includeMain(
 function addsTo(shown: readonly FunctionCall[], call: FunctionCall): boolean {
   const same = shown.filter(({ site }) => site === call.site);
   const isNew = (site: ProbeSite) => !same.some(({ statements }) => statements.has(site));
-  return same.length === 0 || workOf(call).some(isNew);
+  // `if (…) return this.respond(…)` is the same line in both calls, but only one of them left by it.
+  const exits = [...call.statements.keys()].filter(({ text }) => /^return .*\(/.test(text));
+  return same.length === 0 || (doesWork(call) && [...workOf(call), ...exits].some(isNew));
 }
 
 /**
@@ -157,3 +192,5 @@ function deciderOf(
 
 /** More rarely fit in a window, and hide the first in text that scrolls. */
 const MAX_RANKED = 4;
+/** Two more, which move up if some of the others are mere helpers. */
+const MAX_CANDIDATES = MAX_RANKED + 2;

@@ -28,7 +28,7 @@ export function layOutCalls(calls: readonly RecordedCall[], size: WindowSize): r
 }
 
 /** The fewest rows that show all lines of some calls, and the deciding values of the first call. */
-export function leastHeight(calls: readonly RecordedCall[], columns: number): number {
+function leastHeight(calls: readonly RecordedCall[], columns: number): number {
   return (
     countRows(calls.slice(0, 1), columns, 'deciding') + countRows(calls.slice(1), columns, 'beside')
   );
@@ -68,13 +68,23 @@ function remarkRows({ remark }: RecordedCall, columns: number): readonly string[
   return remark ? wrap(remark, columns - 4).map((row) => `   ${row}`) : [];
 }
 
+interface PackedLine extends AnnotatedLine {
+  /** How many lines of the source it has, if that's more than one. */
+  readonly count?: number;
+}
+
+function countSourceLines(lines: readonly PackedLine[]): number {
+  return lines.reduce((sum, { count = 1 }) => sum + count, 0);
+}
+
 /** A call in fewer rows: neighbouring statements that don't branch share a row, each with its number and without values. */
-export function packStatements(call: RecordedCall, { columns }: WindowSize): RecordedCall {
-  const lines: AnnotatedLine[] = [];
+export function packStatements(call: RecordedCall, columns: number): RecordedCall {
+  const lines: PackedLine[] = [];
   for (const next of call.lines) {
     const last = lines.at(-1);
     const code = `${last?.code}   ${next.line} ${next.code.trimStart()}`;
-    const both = last && mayShareRow(last, next) && { line: last.line, code, values: '' };
+    const count = (last?.count ?? 1) + 1;
+    const both = last && mayShareRow(last, next) && { line: last.line, code, values: '', count };
     if (both && codeRows(both, columns).length === 1) lines.splice(-1, 1, both);
     else lines.push(next);
   }
@@ -106,14 +116,14 @@ function callRows(call: RecordedCall, { rows, columns }: WindowSize): readonly s
   const { lines } = call;
   const remark = remarkRows(call, columns);
   const rowsByLine = lines.map((line) => annotatedRows(line, columns, 'all'));
-  const head = () => titleRows(call, lines.length - rowsByLine.length, columns);
+  const countOmitted = () => countSourceLines(lines.slice(0, lines.length - rowsByLine.length));
+  const head = () => titleRows(call, countOmitted(), columns);
   const fits = () => head().length + rowsByLine.flat().length + remark.length <= rows;
   for (const values of ['deciding', 'beside'] as const)
     for (const [i, line] of lines.entries())
       if (!fits()) rowsByLine[i] = annotatedRows(line, columns, values);
   while (!fits() && rowsByLine.length > 0) rowsByLine.shift();
-  const omitted = lines.length - rowsByLine.length;
-  if (!fits() || (omitted > 0 && rowsByLine.length === 0)) return [];
+  if (!fits() || (countOmitted() > 0 && rowsByLine.length === 0)) return [];
   return [...head(), ...rowsByLine.flat().map((row) => shorten(row, columns - 1)), ...remark];
 }
 
@@ -147,7 +157,8 @@ function annotatedRows(
   // Half of a condition's values would only puzzle people, so it keeps just its outcome.
   const [outcome] = OUTCOME.exec(values) ?? [];
   const short = outcome ? `  // ${outcome}` : right;
-  const least = outcome ? short : '  // false…';
+  // A name without its value says nothing.
+  const least = outcome ? short : `  // ${/^\S+ = /.exec(values)?.[0] ?? ''}false…`;
   return [...rows, left.length + least.length < columns ? left + short : left];
 }
 

@@ -1,0 +1,67 @@
+// A window only has room for the code of two or three suspects. clues.ts scores each call by itself, so its best ones
+// are often a function and its own small helpers. This gives those places to the calls that decided something.
+import { chainOf, doesWork, fieldsOf, hasLogic, triggerOf } from './calls.ts';
+import { type CallEvidence, fieldOf, hasUnsavedChange } from './clues.ts';
+import type { FunctionCall } from './recorder.ts';
+
+/** Reorders the calls with the best clues. It may add the last writer of a field, and a call that ran at a restart. */
+export function orderForListing(
+  best: readonly FunctionCall[],
+  evidence: CallEvidence,
+): readonly FunctionCall[] {
+  const { calls, main, events, isStuck } = evidence;
+  // A helper without branches, which only acts for its caller. One that computes a value, such as a majority, decides.
+  const isSender = (call: FunctionCall) =>
+    calls.includes(call.caller!) &&
+    call.to > call.from &&
+    !/\bif\b/.test(call.site.text) &&
+    fieldsOf(call, 'sets').length === 0;
+  // At boot, there's nothing to recover yet. And a helper that always acts isn't why something never happened.
+  const canWait = (call: FunctionCall, nth: number) =>
+    nth > 0
+      ? isSender(call) || triggerOf(call, events)?.kind === 'start'
+      : isStuck && isSender(call);
+  let order = [...best.filter((call, nth) => !canWait(call, nth)), ...best.filter(canWait)];
+  const moveUp = (call: FunctionCall | undefined, place: number) => {
+    if (call === undefined || order.slice(0, place).includes(call)) return;
+    order = order.filter((it) => it !== call).toSpliced(place, 0, call);
+  };
+
+  const [first] = order;
+  moveUp(findLastWriter(evidence), 1);
+  if (first && isSender(first) && !hasLogic(first)) moveUp(first.caller, 0);
+  const restorer = findRestorer(evidence);
+  moveUp(restorer, restorer === main ? 0 : 1);
+  return order;
+}
+
+/** The last other function that set a field which `main` then read or overwrote. */
+function findLastWriter({ calls, main }: CallEvidence): FunctionCall | undefined {
+  const chain = chainOf(main);
+  const fields = [...chain.flatMap((call) => fieldsOf(call, 'reads')), ...fieldsOf(main, 'sets')];
+  return calls
+    .slice(calls.indexOf(main) + 1)
+    .filter(({ process, site }) => process === main.process && site !== main.site && site.params)
+    .filter((call) => !chain.includes(call))
+    .find((call) => fieldsOf(call, 'sets').some((field) => fields.includes(field)));
+}
+
+/**
+ * The call that had to restore the state, if all was well until `main`'s process restarted. Undefined if something was
+ * never saved, because no code can restore that.
+ */
+function findRestorer(evidence: CallEvidence): FunctionCall | undefined {
+  const { calls, main, marks, events } = evidence;
+  const restart = events
+    .slice(0, main.from)
+    .findLast(({ kind, process }) => kind === 'restart' && process === main.process);
+  if (restart === undefined || hasUnsavedChange(evidence)) return undefined;
+  const atRestart = calls.filter((call) => triggerOf(call, events) === restart);
+  if (atRestart.includes(main)) return main;
+  if (restart.index < Math.min(...marks)) return undefined;
+  const read = chainOf(main).flatMap((call) => fieldsOf(call, 'reads'));
+  return (
+    atRestart.findLast((call) => call.site.params && doesWork(call)) ??
+    atRestart.find((call) => read.includes(fieldOf(call)))
+  );
+}
