@@ -159,7 +159,7 @@ test('a receiver that only takes the next number fails at its first request', as
     last[client] = seq;`;
   const known = await findMistake(exercise, 'carries out whatever comes');
   const { parts } = await recordMistake(exercise, { ...known, edit: [[head, head + refusal]] });
-  expect(parts.sentence).toContain("didn't add the 10 of alice's request 9");
+  expect(parts.sentence).toContain("didn't add the 5 of bob's request 7");
 });
 
 test('with one receive for all messages, each window leads to the branch that loses the vote', async () => {
@@ -329,6 +329,12 @@ test('if the state is broken right after a restart, the code of that restart com
     'if (saved !== undefined) Object.assign(this, { ...saved, lastApplied: saved.index });',
   ]);
   expect(/ ms ran (\w+)/.exec(screen)?.[1]).toBe('recover');
+});
+
+test('a field that is saved, but starts as a constant, is listed after a restart', async () => {
+  const [restoring] = /this\.disk\.read<\w+>\('accepted'\)/.exec(solutionOf(findExercise('05')))!;
+  const screen = await screenAfter('05', 'restart', [restoring, 'undefined']);
+  expect(screen).toContain('initialized accepted');
 });
 
 test('the last writer of the state is listed, if a leader runs against itself', async () => {

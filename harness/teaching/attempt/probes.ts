@@ -141,6 +141,10 @@ export function withProbes(typed: string, js: string): { js: string; sites: read
       walk(child, node, type === 'ChainExpression' || child === callee || child === node.object);
   }
 
+  // The first value of a saved field is suspect even if it's a constant, because it may have to come from the disk.
+  const written = (js.match(/\.disk\.write\([^;\n]*/g) ?? []).join();
+  const savedFields = new Set(written.match(/(?<=this\.)#?\w+/g));
+
   const program = new JavaScriptParser({ ecmaVersion: 'latest', sourceType: 'module' }, js).parse();
   for (const each of program.body as Node[]) {
     const node = (each.declaration ?? each) as Parts;
@@ -152,7 +156,7 @@ export function withProbes(typed: string, js: string): { js: string; sites: read
       if (
         one.value &&
         !one.value.generator &&
-        (one.value.params || /this\./.test(source(one.value)))
+        (one.value.params || /this\./.test(source(one.value)) || savedFields.has(source(one.key)))
       )
         member(one, `${String(node.id?.name)}.${source(one.key)}`, one.value);
   }

@@ -31,7 +31,7 @@ export function orderForListing(
   moveUp(findLastWriter(evidence), 1);
   if (first && isSender(first) && !hasLogic(first)) moveUp(first.caller, 0);
   const restorer = findRestorer(evidence);
-  moveUp(restorer, restorer === main ? 0 : 1);
+  moveUp(restorer, restorer === main || (restorer && isConstant(restorer)) ? 0 : 1);
   return order;
 }
 
@@ -60,8 +60,15 @@ function findRestorer(evidence: CallEvidence): FunctionCall | undefined {
   if (atRestart.includes(main)) return main;
   if (restart.index < Math.min(...marks)) return undefined;
   const read = chainOf(main).flatMap((call) => fieldsOf(call, 'reads'));
+  const initializers = atRestart.filter((call) => read.includes(fieldOf(call)));
   return (
     atRestart.findLast((call) => call.site.params && doesWork(call)) ??
-    atRestart.find((call) => read.includes(fieldOf(call)))
+    initializers.find(isConstant) ??
+    initializers[0]
   );
+}
+
+/** Whether a call gave a saved field its first value without looking at the disk. */
+function isConstant({ site }: FunctionCall): boolean {
+  return !site.params && !site.text.includes('this.');
 }
