@@ -157,7 +157,7 @@ export const WORKSHOP_PARTS: readonly GeneratedPart[] = [
       ]),
   })),
   {
-    file: 'docs/teaching/grading.md',
+    file: 'docs/marks.md',
     what: 'the rule',
     from: 'harness/teaching/marking/mark.ts',
     write: (text) =>

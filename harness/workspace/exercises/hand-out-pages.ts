@@ -65,8 +65,8 @@ export function withLivingLinks(handOut: string, page: string, text: string): st
     const [, file = '', anchor = ''] = /^([^#?]*)(.*)/s.exec(token.href) ?? [];
     const path = posix.join(posix.dirname(page), unescape(file));
     const { path: meant, hash } = findLinkedPlace({ path, hash: anchor }, handOut);
-    if (existsSync(join(handOut, path)) && !MOVED_SECTIONS.has(path + anchor)) return;
-    const isGrading = meant === INSTRUCTORS_GRADING_PAGE;
+    const isGrading = meant === INSTRUCTORS_GRADING_PAGE || path + anchor === GENERAL_RULE_PAGE;
+    if (!isGrading && existsSync(join(handOut, path)) && !MOVED_SECTIONS.has(path + anchor)) return;
     const other = isGrading ? GRADING_PAGE : meant;
     const href = posix.relative(posix.dirname(page), other) + (isGrading ? '' : hash);
     const exists = existsSync(join(handOut, other));
@@ -90,10 +90,11 @@ function asWritten(raw: string): RegExp {
 
 /** A hand-out has `GRADING_PAGE` in its place. */
 const INSTRUCTORS_GRADING_PAGE = 'docs/teaching/grading.md';
+/** A link to this whole page leads to `GRADING_PAGE`, which adds the course's own cap and weights, and links to its sections. */
+const GENERAL_RULE_PAGE = 'docs/marks.md';
 /** The pages that have a section for each kind of reader. */
 const FOR_ALL_READERS = ['docs/README.md', 'docs/upgrading.md'];
 const FOR_INSTRUCTORS = /^## Instructors\r?\n[^]*?(?=^## )/m;
-const OWN_MARK =
-  '`npm run grade` adds up your own marks. Your instructor grades with their own copy of the tests.';
+const OWN_MARK = `\`npm run grade\` adds up your own marks. Your instructor grades with their own copy of the tests. The manual [explains the rule](../${GENERAL_RULE_PAGE}#the-rule), and what counts as unsafe.`;
 /** The README's lists of all our exercises. */
 const LISTS = /^## The core\n[^]*?^## After the core\n[^]*?(?=^## )/m;

@@ -73,7 +73,8 @@ test('it has the manuals, but none for instructors', () => {
       '## Authors',
     ]);
   }
-  expect(textOf('docs/checks.md')).toContain('[unsafe](../exercises/GRADING.md)');
+  expect(textOf('docs/reference.md')).toContain('[The grading rule](../exercises/GRADING.md)');
+  expect(textOf('exercises/GRADING.md')).toContain('(../docs/marks.md#the-rule)');
 });
 
 test("an older link in an instructor's own page leads to where the manual is now", () => {
