@@ -43,14 +43,14 @@ export function entriesOf(blame: Blame | undefined, trace: Trace): ReadonlySet<n
   if (blame === undefined) return new Set();
   const { main, other, cause, lastTimeout, restart, lostWrite } = blame;
   const events = [main, other, cause, lastTimeout, restart, lostWrite];
-  const steps = events.flatMap((event) => (event ? stepOf(event, trace) : []));
+  const steps = events.flatMap((event) => (event ? findStepOf(event, trace) : []));
   return new Set(
     steps.flatMap((step) => [step, ...effectsOf(step, trace)]).map(({ index }) => index),
   );
 }
 
 /** The step in whose handler an event happened, which may be the event itself. */
-export function stepOf(event: TraceEvent, trace: Trace): TraceEvent {
+export function findStepOf(event: TraceEvent, trace: Trace): TraceEvent {
   let step = event;
   while (!STEPS.has(step.kind) && step.index > 0) step = trace.at(step.index - 1);
   return step;
@@ -64,7 +64,7 @@ function blameMarks(trace: Trace, marks: readonly number[]): Blame | undefined {
   if (main === undefined || main.kind === 'write' || main.kind === 'append') return undefined;
   const last = trace.at(Math.max(...marks));
   const { id, client } = Object(isAnswer(last) ? last.message : undefined);
-  const step = stepOf(main, trace);
+  const step = findStepOf(main, trace);
   const cause = step.kind === 'deliver' ? trace.at(step.cause!) : undefined;
   return { main, isStuck: false, request: client ?? id, other: earlier[0], cause };
 }

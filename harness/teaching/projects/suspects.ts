@@ -15,7 +15,7 @@ import {
 } from '../recording/calls.ts';
 import type { FunctionCall, ProbeSite } from '../recording/recorder.ts';
 import type { SuspectCall } from '../recording/suspects.ts';
-import { type Blame, stepOf } from './blamed-steps.ts';
+import { type Blame, findStepOf } from './blamed-steps.ts';
 
 /** A reason for the second place, and the call to which it applies, if any. */
 interface Candidate {
@@ -32,7 +32,7 @@ export function findProjectSuspects(
 ): readonly SuspectCall[] {
   const { main, isStuck, request, other, cause, lastTimeout, restart, lostWrite } = blame;
   const callsAt = (event: TraceEvent | undefined) => {
-    const step = event && stepOf(event, trace);
+    const step = event && findStepOf(event, trace);
     return calls.filter(
       (call) => step && own.has(call.site) && triggerOf(call, trace.events) === step,
     );
