@@ -7,7 +7,7 @@ import { type CopiedCode, copiesIn, remarksOn } from './copies/copies.ts';
 import { type Checkout, unownedQuestions } from './hand-ins/checkouts.ts';
 import { type HandIns, isStrangers } from './hand-ins/hand-ins.ts';
 import { afterChoice, type GradingQuestion, nameGradedFile } from './hand-ins/left-out.ts';
-import type { GradingJob } from './job.ts';
+import { type GradingJob, isFirstRun } from './job.ts';
 import {
   type Grade,
   gradeCheckouts,
@@ -74,7 +74,11 @@ export async function gradeClass(job: GradingJob, handIns: HandIns): Promise<Cla
   if (gradebook) checkTotal(earlier?.checkouts[0]?.exercises ?? counted, weights);
   reserveOutputs(options);
   await checkSeed(counted, options.seed);
-  if (answered.checkouts.some(isStrangers)) say((await sandbox()).sentences);
+  if (answered.checkouts.some(isStrangers)) {
+    const { isComplete, sentences } = await sandbox();
+    // A gap in the protection is named every time, because the folder may have come from another machine.
+    if (!isComplete || isFirstRun(job)) say(sentences);
+  }
 
   const asHandedIn = new Map(handIns.checkouts.map((each) => [each.checkout, each]));
   const gradeAll = async (checkouts: readonly Checkout[], marks: readonly Correction[]) => {

@@ -50,6 +50,11 @@ export function isAutograder({ classroom, classroom50, gradescope }: GradeOption
   return Boolean(classroom || classroom50 || gradescope);
 }
 
+/** Whether no earlier run has recorded a mark. Advice that never changes is only given then. */
+export function isFirstRun({ uploads }: GradingJob): boolean {
+  return uploads.length === 0;
+}
+
 /** What separates the cells of the tables that the run writes. */
 export function separatorFor({ semicolons }: GradeOptions): string {
   return semicolons ? ';' : ',';

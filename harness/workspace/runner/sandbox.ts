@@ -17,6 +17,8 @@ export interface Sandbox {
   readonly execArgv: readonly string[];
   /** A minimal environment, because ours may have passwords in it. */
   readonly env: NodeJS.ProcessEnv;
+  /** Whether the operating system keeps the code from files, programs and the network. */
+  readonly isComplete: boolean;
   /** For the instructor: what protects, and what doesn't. */
   readonly sentences: string;
 }
@@ -46,6 +48,7 @@ export async function sandboxes(): Promise<readonly Sandbox[]> {
     execPath,
     execArgv: [...args, ...permissions],
     env: { PATH, SystemRoot },
+    isComplete: execPath === BUBBLEWRAP[0],
     sentences,
   });
   const alone = start([node], ONLY_NODE);

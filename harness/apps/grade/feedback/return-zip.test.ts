@@ -89,3 +89,9 @@ test.each(['red_assignsubmission_file', 'red_1_link.html'])(
     expect(said).toEqual([expect.stringMatching(/^No page goes through \w+ to Ada\./)]);
   },
 );
+
+test('the advice to rename a page comes with the first ZIP only', () => {
+  const write = () => writeReturnZip(folder, [member('Ada', 'red_1_900_a.ts', '10')]).join(' ');
+  expect(write()).toContain('rename it');
+  expect(write()).not.toContain('rename it');
+});

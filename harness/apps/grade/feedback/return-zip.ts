@@ -30,9 +30,10 @@ export function writeReturnZip(folder: string, people: readonly Recipient[]): re
     const missing = people.filter((each) => !included.includes(each)).map(({ name }) => name);
     const sentences: string[] = [];
     if (included.length > 0) {
+      const isFirst = !existsSync(join(folder, file));
       save(join(folder, file), zipped(new Map(included.map(entryOf))));
       sentences.push(`To return the pages, upload ${file} from that folder to ${platform}.`);
-      if (included.some((each) => needsRenaming(each))) sentences.push(RENAME);
+      if (isFirst && included.some((each) => needsRenaming(each))) sentences.push(RENAME);
       if (included.some(({ returnTo }) => returnTo?.hasGroupId)) sentences.push(CHECK_GROUPS);
     } else if (existsSync(join(folder, file))) {
       removeFile(join(folder, file));

@@ -24,6 +24,8 @@ export type Gradebook = (
   uploads?: readonly UploadedMark[],
 ) => {
   readonly text: string;
+  /** What the file has, such as `3 marks for 'Week 1 (55)'`. */
+  readonly contents: string;
   readonly sentences: readonly string[];
   /** Those of the run's marks that the platform has after the import. */
   readonly marks: readonly UploadedMark[];
@@ -93,16 +95,16 @@ export function gradebookFor(
     const differences = compared.filter((it) => !it.isSame && !locked.includes(it));
     const uploaded = differences.filter((it) => !it.isKept);
     const rows = uploaded.map((it) => rowOf(it.student, it.mark, it.grade));
-    const sentences = [`The upload has ${plural(rows.length, 'mark')} for ${target}.`];
+    const contents = `${plural(rows.length, 'mark')} for ${target}`;
+    const sentences: string[] = [];
     for (const { student, old, mark, now, before, isKept } of differences.filter(
       (it) => it.old !== '',
-    ))
-      sentences.push(
-        isKept
-          ? `Kept: ${called(student)} has ${old}, and would get ${mark}.`
-          : `Replaced: ${called(student)} had ${old}, and gets ${mark}.`,
-        explainNewMark(before, now),
-      );
+    )) {
+      const change = isKept
+        ? `Kept: ${called(student)} has ${old}, and would get ${mark}.`
+        : `Changed: ${called(student)} had ${old}, and gets ${mark}.`;
+      sentences.push(`${change} ${explainNewMark(before, now)}`);
+    }
     const unexplained = differences.filter((it) => !it.before && numberIn(it.old) !== undefined);
     if (unexplained.length > 0)
       sentences.push(
@@ -115,11 +117,16 @@ export function gradebookFor(
       );
     if (roster.platform === 'Moodle' && uploaded.some(({ mark }) => mark === 0))
       sentences.push(MOODLE_ZERO);
-    if (
-      roster.platform === 'Canvas' &&
-      uploaded.some(({ grade }) => grade.isLate && grade.exercises.some((it) => it.penalty))
-    )
-      sentences.push(SECOND_PENALTY);
+    if (uploaded.some(({ grade }) => grade.isLate && grade.exercises.some((it) => it.penalty)))
+      sentences.push(
+        `If ${roster.platform} has a late policy for this assignment, it deducts its own penalty on top of yours.`,
+      );
+    if (roster.platform === 'Canvas') {
+      const intended = new Map(
+        compared.map((it) => [it.student, it.isKept ? numberIn(it.old) : it.mark]),
+      );
+      sentences.push(...warnOfGroupMarks(roster, uploaded, intended));
+    }
     if (differences.some((it) => it.isKept))
       sentences.push(
         "To replace a kept mark, add --overwrite and that student's id. Feedback pages show the new mark either way.",
@@ -136,8 +143,31 @@ export function gradebookFor(
       );
     const marks = compared.filter((it) => !it.isKept).map((it) => it.now);
     // To Ruby's CSV parser, a quote after a byte order mark is in the middle of a cell.
-    return { text: spreadsheet([...head, ...rows]).replace(/^\uFEFF/, ''), sentences, marks };
+    const text = spreadsheet([...head, ...rows]).replace(/^\uFEFF/, '');
+    return { text, contents, sentences, marks };
   };
+}
+
+/**
+ * Canvas gives each imported mark to the student's whole group, so it also reaches members who have no row.
+ *
+ * @param intended the mark that each student should have after the import, if any
+ */
+function warnOfGroupMarks(
+  { students }: Roster,
+  uploaded: readonly { readonly student: Student; readonly grade: Graded }[],
+  intended: ReadonlyMap<Student, number | undefined>,
+): readonly string[] {
+  // A group that hasn't handed in together may only be a tutorial.
+  const teams = uploaded.flatMap(({ student, grade }) => (grade.group && student.group) || []);
+  const uneven = [...new Set(teams)].filter((team) => {
+    const members = students.filter(({ group }) => group === team);
+    return new Set(members.map((each) => intended.get(each))).size > 1;
+  });
+  if (uneven.length === 0) return [];
+  return [
+    `Marks differ within ${uneven.join(', ')}, but in a group assignment Canvas gives each imported mark to the whole group. Before you import, turn on "Assign Grades to Each Student Individually" in the assignment's settings. With that setting, don't upload the ZIP of feedback pages, because members would get each other's.`,
+  ];
 }
 
 /** @throws UserError if the total is 0 of 0, which can't be scaled to an assignment's points */
@@ -273,8 +303,6 @@ const WITHOUT_RECORD =
   "Such a mark may have been entered by hand, or come from another folder. Before you replace it, check that this run isn't missing a quiz, a correction, a cap or a seed.";
 const CANVAS_POLICIES =
   'Canvas also changes marks itself: a late policy lowers an uploaded mark, and a missing submission policy fills an empty cell.';
-const SECOND_PENALTY =
-  'If your Canvas course has a late policy, it deducts its own penalty on top of yours.';
 const MOODLE_ZERO =
   'Check a mark of 0 after the import, because one version of Moodle skips those.';
 /** Canvas writes N/A for a student who doesn't have the assignment. */

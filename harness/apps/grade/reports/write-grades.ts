@@ -7,7 +7,7 @@ import { writeFeedback } from '../feedback/feedback.ts';
 import { CLASS_PAGE } from '../feedback/return-address.ts';
 import { type ClassGrades, isConcerned } from '../grade-class.ts';
 import type { HandIns } from '../hand-ins/hand-ins.ts';
-import { type GradingJob, separatorFor } from '../job.ts';
+import { type GradingJob, isFirstRun, separatorFor } from '../job.ts';
 import { type Graded, hasMark } from '../judging/grade-checkout.ts';
 import { explainNewMark } from '../record/reasons.ts';
 import {
@@ -18,6 +18,7 @@ import {
 } from '../record/uploads.ts';
 import { formatsIn, writeReports } from './formats.ts';
 import { gradeSheet } from './grade-table.ts';
+import type { Gradebook } from './gradebook.ts';
 
 export async function writeGrades(
   job: GradingJob,
@@ -31,11 +32,15 @@ export async function writeGrades(
   if (
     (options.csv || job.decisions.keepsQuestions) &&
     !options.semicolons &&
+    isFirstRun(job) &&
     (1.5).toLocaleString() === '1,5'
   )
     say(SEMICOLONS);
   const concerned = grades.filter((each) => isConcerned(job, each));
-  const marks = [...writeGradebook(job, concerned), ...compareWithLastTable(job, concerned)];
+  const upload = job.gradebook?.(concerned, job.uploads);
+  const tabled = compareWithLastTable(job, concerned, upload?.sentences ?? []);
+  if (upload) writeUpload(job, upload, concerned);
+  const marks = [...(upload?.marks ?? []), ...tabled];
   if (job.uploadRecord && marks.length > 0) recordUploads(job.uploadRecord, marks);
   if (formatsIn(options).length > 0)
     writeReports(grades[0] as Graded, options, handIns.isOneUpload);
@@ -53,28 +58,33 @@ export function sourcesIn(
   return new Map(typed.length === 0 ? [['here', undefined]] : sources);
 }
 
-/** Returns the marks for the record. */
-function writeGradebook(
-  { gradebook, options, roster, uploads, say }: GradingJob,
+/** Says what the upload changes and keeps, and then how to go on. */
+function writeUpload(
+  { options, roster, say }: GradingJob,
+  { text, contents, sentences }: ReturnType<Gradebook>,
   grades: readonly Graded[],
-): readonly UploadedMark[] {
-  if (!gradebook || !options.gradebook) return [];
-  const { text, sentences, marks } = gradebook(grades, uploads);
+): void {
+  if (!options.gradebook) return;
   write(options.gradebook, text);
+  for (const sentence of sentences) say(sentence);
   const withheld = grades.filter((each) => each.id && each.questions?.length).length;
   const caveat =
     withheld > 0
       ? ` It withholds ${plural(withheld, 'mark')}, until you settle the open questions below.`
       : '';
-  say(`Import ${options.gradebook} into ${roster?.platform}.${caveat}`);
-  for (const sentence of sentences) say(sentence);
-  return marks;
+  say(`Import ${options.gradebook} into ${roster?.platform}. It has ${contents}.${caveat}`);
 }
 
-/** Says why totals differ from the last table of `--csv`, which is the upload for other platforms. Returns the marks for the record. */
+/**
+ * Says why totals differ from the last table of `--csv`, which is the upload for other platforms. Returns the marks for
+ * the record.
+ *
+ * @param aboutUpload the upload's sentences, whose reasons aren't repeated
+ */
 function compareWithLastTable(
   { options, uploads, say }: GradingJob,
   grades: readonly Graded[],
+  aboutUpload: readonly string[],
 ): readonly UploadedMark[] {
   if (options.csv === undefined) return [];
   const latest = new Map(uploads.map((each) => [uploadSubjectOf(each), each]));
@@ -88,9 +98,11 @@ function compareWithLastTable(
         (it) => old[it] !== undefined && now.parts[nth]?.[it] === undefined,
       ),
     );
-    if (before && before.mark !== now.mark && (!options.gradebook || hasLostDecision))
+    if (!before || before.mark === now.mark || (options.gradebook && !hasLostDecision)) return now;
+    const reason = explainNewMark(before, now);
+    if (!aboutUpload.some((it) => it.includes(`(${grade.id})`) && it.endsWith(reason)))
       say(
-        `Changed: ${grade.name} had ${before.mark} in the last table, and gets ${now.mark}. ${explainNewMark(before, now)}`,
+        `Changed: ${grade.name} had ${before.mark} in the last table, and gets ${now.mark}. ${reason}`,
       );
     return now;
   });
@@ -106,8 +118,8 @@ async function writePages(job: GradingJob, graded: ClassGrades): Promise<void> {
     rowlessIn(graded),
     options.showPrivate,
   );
-  say(`Each person has a page in ${options.feedback}. Yours is ${CLASS_PAGE}.`);
-  for (const sentence of aboutZip) say(sentence);
+  const pages = `Each person has a page in ${options.feedback}. Yours is ${CLASS_PAGE}.`;
+  say([pages, ...aboutZip].join(' '));
 }
 
 /** The sentences about what was left out, except those that stand in somebody's row. */

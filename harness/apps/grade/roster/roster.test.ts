@@ -59,14 +59,14 @@ test("Moodle's worksheet comes back scaled, with the columns that its importer n
     '"Identifier","Full name","Grade","Last modified (grade)"',
     '"Participant 2","Ada Lee",8.5,""',
   ]);
-  expect(sentences).toContain('Kept: Bo (3) has 7.00, and would get 8.5.');
+  expect(sentences.join()).toContain('Kept: Bo (3) has 7.00, and would get 8.5.');
 });
 
 test.each([
   [{}, ['Cleo'], 'Kept: Bo (2) has 0.00, and would get 8.5.'],
   [{ assignment: 'kata' }, ['Cleo'], 'Kept: Ada (1) has EX, and would get 8.5.'],
-  [{ overwrite: true }, ['Bo', 'Cleo'], 'Replaced: Bo (2) had 0.00, and gets 8.5.'],
-  [{ overwrite: ['1'] }, ['Ada', 'Cleo'], 'Replaced: Ada (1) had EX, and gets 8.5.'],
+  [{ overwrite: true }, ['Bo', 'Cleo'], 'Changed: Bo (2) had 0.00, and gets 8.5.'],
+  [{ overwrite: ['1'] }, ['Ada', 'Cleo'], 'Changed: Ada (1) had EX, and gets 8.5.'],
   [
     { overwrite: ['bo', 'eve'] },
     ['Bo', 'Cleo'],
@@ -84,7 +84,7 @@ test.each([
   );
   const { text, sentences } = gradebookFor(roster, options)(gradesOf('1', '2', '3', '4'));
   expect(text.match(/(?<=^")\w+(?=","\d)/gm)).toEqual(names);
-  expect(sentences).toContain(sentence);
+  expect(sentences.join()).toContain(sentence);
   expect(sentences.join()).not.toContain('Dan');
 });
 
@@ -106,9 +106,9 @@ test.each([
   expect(rosterOf(text)).toMatchObject({ platform, students: [{ name: 'Ada Lee', id: '1001' }] });
 });
 
-test('says what it recognised and ignored', () => {
+test('says how it read a plain list', () => {
   expect(describeRoster(rosterOf('Surname,Called', 'Lee,Ada', 'Total,1'))).toContain(
-    "a plain list, with 1 student. Recognised columns: 'Surname' (last name). Ignored in matching hand-ins: 'Called'. Line 3 ('Total') is skipped.",
+    "a plain list, with 1 student. Recognised columns: 'Surname' (last name). Line 3 ('Total') is skipped.",
   );
 });
 

@@ -91,17 +91,17 @@ export function readRoster(file: string): Roster {
   };
 }
 
-/** Sentences that say which platform and columns were recognised, and what was ignored. */
+/** Sentences that say how the list was read. A platform's columns are always the same, so only a plain list's are named. */
 export function describeRoster({ file, platform, titles, students, skipped }: Roster): string {
   const used = titles.filter(roleOf).map((title) => `'${title}' (${roleOf(title)})`);
-  const ignored = titles.filter((title) => title && !roleOf(title)).map((title) => `'${title}'`);
+  const columns =
+    used.length > 0
+      ? `Recognised columns: ${used.join(', ')}.`
+      : `It has no header such as 'name', so '${students[0]?.name}' is the first student.`;
   const count = plural(students.length, 'student');
   return [
     `${file} is ${platform ? `${platform}'s` : 'a plain'} list, with ${count}.`,
-    used.length > 0
-      ? `Recognised columns: ${used.join(', ')}.`
-      : `It has no header such as 'name', so '${students[0]?.name}' is the first student.`,
-    ...(ignored.length > 0 ? [`Ignored in matching hand-ins: ${ignored.join(', ')}.`] : []),
+    ...(platform ? [] : [columns]),
     ...skipped.map(({ line, cells }) => `Line ${line} ('${cells.find(Boolean)}') is skipped.`),
   ].join(' ');
 }

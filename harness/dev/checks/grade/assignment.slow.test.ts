@@ -263,7 +263,7 @@ test("Moodle's upload leaves out a locked mark, and warns of a 0", async () => {
   );
   handIn('Ada', 100);
   handIn('Bob', 0);
-  expect((await grade()).said).toMatch(/has 1 mark.*Locked: Ada.*Check a mark of 0/);
+  expect((await grade()).said).toMatch(/Locked: Ada.*Check a mark of 0.*has 1 mark/);
   expect(textOf('week/results/upload.csv')).not.toContain('Ada');
 });
 

@@ -1,0 +1,90 @@
+// What a run says besides its table: each piece of advice when it applies, and each change once.
+import { beforeEach, expect, test, vi } from 'vitest';
+import { CourseFolder } from './course-folder.ts';
+
+const protection = vi.hoisted(() => ({ isComplete: true, sentences: 'About the sandbox.' }));
+
+vi.mock('../../../workspace/runner/run.ts', () => import('./stubs.ts'));
+vi.mock('../../../workspace/exercises/own-test-files.ts', () => import('./stubs.ts'));
+vi.mock('../../../apps/grade/feedback/feedback.ts', () => import('./stubs.ts'));
+vi.mock('../../../workspace/runner/sandbox.ts', async (original) => ({
+  ...(await original<object>()),
+  sandbox: async () => protection,
+}));
+
+let course: CourseFolder;
+
+const fill = (person: string, cells: Record<string, string | number>) =>
+  course.fill('week/marks.csv', person, cells);
+const handIn = (folder: string) =>
+  course.write(`week/hand-ins/${folder}/majority-quorum.ts`, 'export const points = 70;');
+
+async function grade(...options: string[]): Promise<string> {
+  const { exitCode, said } = await course.grade('week/assignment.txt', ...options);
+  expect(exitCode, said).toBe(0);
+  return said;
+}
+
+function exportList(ada = '', bob = ''): void {
+  course.write('week/list.csv', [
+    ['Student', 'ID', 'Section', 'Kata 00 (5)'],
+    ['Points Possible', '', '', 100],
+    ['Ada', 101, 'A', ada],
+    ['Bob', 102, 'A', bob],
+  ]);
+}
+
+beforeEach(() => {
+  protection.isComplete = true;
+  course = new CourseFolder();
+  course.write('week/assignment.txt', '00');
+  exportList();
+});
+
+test('a complete sandbox is named once, and a gap in it every time', async () => {
+  handIn('Ada');
+  expect(await grade()).toContain(protection.sentences);
+  expect(await grade()).not.toContain(protection.sentences);
+  protection.isComplete = false;
+  expect(await grade()).toContain(protection.sentences);
+});
+
+test.each([
+  ['has that mark', '90'],
+  ['has no mark yet', ''],
+  ['has a mark that was entered by hand', '33'],
+])('a lost correction is named once if the platform %s', async (_, old) => {
+  handIn('Ada');
+  await grade();
+  fill('Ada', { mark: 90 });
+  await grade();
+  exportList(old);
+  fill('Ada', { mark: '' });
+  expect((await grade()).match(/the correction \(90\) no longer counts/g)).toHaveLength(1);
+});
+
+test("Canvas's setting is named if an imported mark would reach a member who should have another", async () => {
+  course.write('week/groups.csv', '101,Red\n102,Red');
+  handIn('Ada');
+  expect(await grade()).not.toContain('Individually');
+  fill('Ada', { mark: 70 });
+  fill('Bob', { mark: 40 });
+  expect(await grade()).toMatch(/differ within Red.*Individually/);
+  exportList('70', '40');
+  expect(await grade()).not.toContain('Individually');
+  // Only Ada has a row, but Canvas would replace Bob's mark too.
+  fill('Bob', { mark: 70 });
+  exportList('', '0');
+  expect(await grade()).toContain('Individually');
+});
+
+test("a penalty for late work gets a warning of Moodle's own", async () => {
+  course.write('week/list.csv', [
+    ['Identifier', 'Full name', 'Status', 'Grade', 'Maximum Grade', 'Last modified (grade)'],
+    ['Participant 1', 'Ada', 'Submitted for grading - 2 hours late', '', 100, '-'],
+  ]);
+  handIn('Ada_1_assignsubmission_file');
+  expect(await grade()).not.toContain('late policy');
+  fill('Ada', { penalty: 10 });
+  expect(await grade()).toContain('If Moodle has a late policy');
+});
