@@ -28,5 +28,5 @@ export function withGroups(roster: Roster | undefined, file: string): Roster {
     groups.set(student, group);
   }
   const students = roster.students.map((each) => ({ ...each, group: groups.get(each) ?? '' }));
-  return { ...roster, students, handsInAsGroups: true };
+  return { ...roster, students, teams: { file, list: roster } };
 }

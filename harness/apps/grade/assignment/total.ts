@@ -10,6 +10,7 @@ import { columns } from '../../../workspace/terminal/columns.ts';
 import { visible } from '../../../workspace/terminal/visible.ts';
 import { gradeClass } from '../grade-class.ts';
 import { findHandIns } from '../hand-ins/hand-ins.ts';
+import { groupedBy } from '../hand-ins/work.ts';
 import { type GradeOptions, separatorFor } from '../job.ts';
 import { type Graded, hasMark, sumOf } from '../judging/grade-checkout.ts';
 import { checkOutputs, liesIn, realPathOf } from '../reports/outputs.ts';
@@ -43,18 +44,24 @@ export async function gradeTotal(
 
   const ids = assignments.flatMap(({ job }) => job.options.only ?? []);
   const shared = ids.find((id, nth) => ids.indexOf(id) < nth);
-  const rows = tabulate(all, shared === undefined);
+  const namesakes = findNamesakes(all);
+  const rows = tabulate(all, shared === undefined, namesakes);
   print(`\n${drawTable(rows)}\n\n`);
   if (csv) save(resolve(workingDirectory(), csv), spreadsheet(rows, separatorFor(options)));
   if (shared)
     REMARKS.say(
       `There's no sum, because ${numberOf({ id: shared })} is in two of these assignments. Where a resit should count, enter its result as the mark in the first assignment, and leave the resit out here.`,
     );
+  const doubted = shared === undefined ? [...new Set(namesakes.values())] : [];
+  for (const name of doubted)
+    REMARKS.say(
+      `Several rows are called ${name}, and nothing says which belong to one student, so their totals are withheld. Give each assignment a list.csv with the students' email addresses, or add those rows up yourself.`,
+    );
   const open = all
     .filter(({ isIncomplete }) => isIncomplete)
     .map(({ assignment }) => assignment.paths.settings);
   REMARKS.list(open.map((file) => `For its open questions: npm run grade ${formatPath(file)}`));
-  return open.length === 0;
+  return open.length === 0 && doubted.length === 0;
 }
 
 async function gradeOne(assignment: OpenAssignment): Promise<GradedAssignment> {
@@ -75,10 +82,27 @@ async function gradeOne(assignment: OpenAssignment): Promise<GradedAssignment> {
   };
 }
 
+/** By what identifies them, the plain names of those who can't be followed from one assignment to the next. */
+function findNamesakes(all: readonly GradedAssignment[]): ReadonlyMap<string, string> {
+  const rows = all.flatMap(({ grades }) =>
+    [...grades].map(([student, { name, id, checkout }]) => ({
+      student,
+      hasOnlyName: student === name,
+      // Within one assignment, namesakes have their id or their path after their name.
+      name: name.replace(` (${id ?? checkout})`, ''),
+    })),
+  );
+  const doubted = [...groupedBy(rows, ({ name }) => name).values()].filter(
+    (same) => same.some((it) => it.hasOnlyName) && new Set(same.map((it) => it.student)).size > 1,
+  );
+  return new Map(doubted.flat().map(({ student, name }) => [student, name]));
+}
+
 /** A header, and a row for each student. A cell is empty if they've handed nothing in. */
 function tabulate(
   all: readonly GradedAssignment[],
   hasSum: boolean,
+  namesakes: ReadonlyMap<string, string>,
 ): readonly (readonly (string | number)[])[] {
   const maximums = all.map(({ grades: [first] }) => ({ points: 0, of: first?.[1].of ?? 0 }));
   const titles = all.map(
@@ -90,7 +114,8 @@ function tabulate(
     const cells = own.map((it) =>
       it?.questions?.length ? WITHHELD : it?.exercises.some(hasMark) ? it.points : '',
     );
-    const total = cells.includes(WITHHELD) ? WITHHELD : sumOf(own.flatMap((it) => it ?? [])).points;
+    const isWithheld = cells.includes(WITHHELD) || namesakes.has(student);
+    const total = isWithheld ? WITHHELD : sumOf(own.flatMap((it) => it ?? [])).points;
     return [name, student === name ? '' : student, ...cells, ...(hasSum ? [total] : [])];
   });
   return [['name', 'id', ...titles, ...(hasSum ? [`total /${sumOf(maximums).of}`] : [])], ...rows];

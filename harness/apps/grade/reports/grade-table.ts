@@ -215,7 +215,7 @@ function rowsOf(
       ? ` ${NOT_HANDED_IN}`
       : `${columns.map((column) => column[i]).join('')}  ${total.padStart(widest)}`,
   );
-  const names = [TITLE, ...grades.map(nameOf)];
+  const names = [TITLE, ...grades.map(nameWithGroup)];
   const longest = Math.max(...names.map(displayWidth));
   const length = Math.max(...rows.map((row) => row.length));
   const width = Math.max(0, Math.min(WIDTH - length, longest + 1));
@@ -251,6 +251,11 @@ function isAbsent(person: Graded | undefined): boolean {
 
 function nameOf({ name }: Graded): string {
   return visible(name).replaceAll(/\s/g, ' ');
+}
+
+/** The group shows that the marks may be for somebody else's hand-in. */
+function nameWithGroup(person: Graded): string {
+  return nameOf(person.group ? { ...person, name: `${person.name} (${person.group})` } : person);
 }
 
 /** The code's mark in the table: `100`, `0!`, `55 unsafe`, `80 (0!)` or `75! hangs in total-order`. See `LEGEND`. */

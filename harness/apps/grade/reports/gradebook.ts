@@ -36,7 +36,10 @@ export interface GradebookOptions {
   readonly assignment?: string | undefined;
   /** Whose marks may be replaced, by name or id. `true` is everybody who has a hand-in, and isn't excused. */
   readonly overwrite?: true | readonly string[];
-  /** Whether `overwrite: true` only replaces the marks that earlier runs have written, and not those entered by hand. */
+  /**
+   * Whether `overwrite` spares the marks that were entered by hand. Then `true` only replaces what earlier runs have
+   * written, and names leave out everybody else, whose cells may have been filled since the list was exported.
+   */
   readonly sparesOtherMarks?: boolean;
 }
 
@@ -69,6 +72,9 @@ export function gradebookFor(
     );
   const layout = roster.platform === 'Canvas' ? canvas(roster, assignment) : moodle(roster);
   const named = overwrite === true ? [] : overwrite.map((typed) => studentCalled(typed, roster));
+  const concerned = roster.students.filter(
+    (student) => !sparesOtherMarks || named.length === 0 || named.includes(student),
+  );
   return (grades, uploads = []) => {
     const { head, target, oldOf, mostOf, rowOf } = layout(grades);
     const marked = new Map(
@@ -76,7 +82,7 @@ export function gradebookFor(
         .filter((it) => it.exercises.some(hasMark) && openQuestions(it).length === 0)
         .map((it) => [it.id, it]),
     );
-    const compared = roster.students.flatMap((student) => {
+    const compared = concerned.flatMap((student) => {
       const grade = marked.get(student.id);
       if (!grade) return [];
       const mark = scaled(grade, mostOf(student));
@@ -105,6 +111,11 @@ export function gradebookFor(
         : `Changed: ${called(student)} had ${old}, and gets ${mark}.`;
       sentences.push(`${change} ${explainNewMark(before, now)}`);
     }
+    const blank = uploaded.filter((it) => it.old === '' && named.includes(it.student));
+    if (blank.length > 0)
+      sentences.push(
+        `--overwrite names ${blank.map((it) => called(it.student)).join('; ')}, but ${roster.file} has no mark to replace. If you've imported marks since you exported it, export it again before the next upload.`,
+      );
     const unexplained = differences.filter((it) => !it.before && numberIn(it.old) !== undefined);
     if (unexplained.length > 0)
       sentences.push(
@@ -131,7 +142,7 @@ export function gradebookFor(
       sentences.push(
         "To replace a kept mark, add --overwrite and that student's id. Feedback pages show the new mark either way.",
       );
-    const unmarked = roster.students.filter(({ id }) => !marked.has(id));
+    const unmarked = concerned.filter(({ id }) => !marked.has(id));
     if (unmarked.length > 0)
       sentences.push(
         `The upload gives no mark, not even 0, to ${unmarked.map(called).join('; ')}.`,

@@ -7,6 +7,7 @@ import type { ChosenCandidates } from '../questions/answers.ts';
 import type { ReturnAddress } from '../feedback/return-address.ts';
 import { type LeftOut, joinWay, type GradingQuestion } from '../hand-ins/left-out.ts';
 import { likelyOwners, type OwnerQuestion, ownerQuestion } from '../questions/owners.ts';
+import { GroupSources } from './group-sources.ts';
 import type { Roster, Student } from './roster.ts';
 import { isSameName, RosterIndex } from './roster-index.ts';
 import { mergeHandIns, type Work } from '../hand-ins/work.ts';
@@ -63,9 +64,37 @@ export function matchRoster(
   };
   const isList = ({ way }: EnrolledRow) =>
     resolve(workingDirectory(), joinWay(way)) === resolve(workingDirectory(), roster.file);
-  const handIns = all
-    .filter((row) => !isList(row))
-    .map((row) => ({ row, owners: index.ownersOf(row) }));
+  const sources = new GroupSources(roster, index);
+  const works = all.filter((row) => !isList(row));
+  const handIns = works.flatMap((row) => {
+    const claims = sources.rivalClaims(row);
+    if (claims.length === 0) return { row, owners: index.ownersOf(row) };
+    const candidates = claims.map(
+      ({ students, source }) => `${students.map(called).join(' and ')} by ${source}`,
+    );
+    const text = `${joinWay(row.way)} belongs to ${candidates.join(', but to ')}. Mend ${roster.teams?.file ?? roster.file} if its groups are wrong.`;
+    // The key has the members, so that an answer doesn't outlast a change of the groups.
+    const members = claims.map(({ students }) => students.map(called)).join('/');
+    const question = ownerQuestion({ ...row, name: members }, text, candidates, answers);
+    ownerQuestions.push(question);
+    const chosen = claims[answers.get(question.key)?.index ?? -1];
+    if (chosen) return { row, owners: [chosen] };
+    const doubted = new Set(claims.flatMap(({ students }) => students));
+    if (question.isOpen) ask({ text, isOfOwner: true }, [row], [...doubted]);
+    else leftOut.note(row.way, FROM_NOBODY);
+    return [];
+  });
+  const apart = sources.groupsWorkingApart(works);
+  if (roster.teams && apart.length > 0) {
+    const { file } = roster.teams;
+    const members = roster.students.filter(({ group }) => group);
+    const text = `Is ${file} left over from another assignment? In ${apart.join(', ')}, several members have handed in code of their own. If so, delete it.`;
+    const groups = members.map((it) => `${it.id || it.name} ${it.group}`).join();
+    const subject = { way: [file, 'groups'], attempts: [], name: groups } as const;
+    const question = ownerQuestion(subject, text, [], answers);
+    ownerQuestions.push({ ...question, path: file, candidates: ['these groups count'] });
+    if (question.isOpen) ask({ text, isOfOwner: true }, [], members);
+  }
   const present = new Set(
     handIns.flatMap(({ owners }) => (owners[1] ? [] : (owners[0]?.students ?? []))),
   );
@@ -89,10 +118,10 @@ export function matchRoster(
     const owner = roster.students.find((student) => isCalled(student, question.answer));
     if (owner) own.get(owner)?.push({ ...row, upload: undefined });
     else if (question.isOpen) ask({ text, isOfOwner: true }, [row], students);
-    else leftOut.note(row.way, "you've said that it's from nobody on the list");
+    else leftOut.note(row.way, FROM_NOBODY);
   }
-  // Unless some group has handed in together, the groups may only be tutorials.
-  const hasTeams = handIns.some(({ owners }) => owners[0]?.group);
+  // Unless some group has handed in together, the groups may only be tutorials. Those of groups.csv share anyway.
+  const hasTeams = !roster.teams && handIns.some(({ owners }) => owners[0]?.group);
   for (const [student, rows] of hasTeams ? own : []) {
     const { group } = student;
     const partner = [...present].find((other) => group && other.group === group);
@@ -169,4 +198,5 @@ function isCalled({ name, id }: Student, candidate = ''): boolean {
   return id ? candidate.includes(`(${id})`) : candidate.replace(/, who has .*/, '') === name;
 }
 
+const FROM_NOBODY = "you've said that it's from nobody on the list";
 export const NEXT = 'npm run grade -- --help';

@@ -18,13 +18,13 @@ export interface Owner {
 export class RosterIndex {
   readonly #platform: Roster['platform'];
   readonly #students: readonly Student[];
-  readonly #handsInAsGroups: Roster['handsInAsGroups'];
+  readonly #handsInAsGroups: boolean;
   readonly #byId = new Map<string, Student>();
   readonly #byName = new Map<string, Set<Owner>>();
   readonly #groups = new Map<string, { students: Student[]; group: string }>();
 
-  constructor({ platform, students, handsInAsGroups }: Roster) {
-    this.#handsInAsGroups = handsInAsGroups;
+  constructor({ platform, students, teams }: Roster) {
+    this.#handsInAsGroups = teams !== undefined;
     this.#platform = platform;
     this.#students = students;
     for (const student of students) {
@@ -49,9 +49,11 @@ export class RosterIndex {
   ownersOf(work: Work): readonly Owner[] {
     const owners = this.#findOwners(work);
     if (!this.#handsInAsGroups) return owners;
-    const groupOf = ({ students: [first] }: Owner) =>
-      this.#groups.get(plainSpellingOf(first?.group ?? ''));
-    return [...new Set(owners.map((owner) => groupOf(owner) ?? owner))];
+    return [...new Set(owners.map((owner) => this.groupOf(owner.students[0]) ?? owner))];
+  }
+
+  groupOf(student: Student | undefined): Owner | undefined {
+    return this.#groups.get(plainSpellingOf(student?.group ?? ''));
   }
 
   #findOwners({ way, name, upload, submitter }: Work): readonly Owner[] {

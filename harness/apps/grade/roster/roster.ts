@@ -15,8 +15,11 @@ export interface Roster {
   /** The cells of Canvas's row "Points Possible". */
   readonly pointsPossible: readonly string[] | undefined;
   readonly students: readonly Student[];
-  /** Whether any member's hand-in counts for their whole group. Otherwise a group may only be a tutorial. */
-  readonly handsInAsGroups?: true;
+  /**
+   * Set if the groups come from a file of their own, so that any member's hand-in counts for their whole group.
+   * Otherwise a group may only be a tutorial. `list` is the class list with its own groups.
+   */
+  readonly teams?: { readonly file: string; readonly list: Roster };
   /** The rows above the header, and those with sums. */
   readonly skipped: readonly SheetRow[];
 }

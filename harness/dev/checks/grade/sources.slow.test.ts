@@ -1,0 +1,155 @@
+// Where two of the lecturer's sources disagree, `grade` asks, and withholds the marks that depend on the answer.
+import { beforeEach, describe, expect, test, vi } from 'vitest';
+import { CourseFolder } from './course-folder.ts';
+
+vi.mock('../../../workspace/runner/run.ts', () => import('./stubs.ts'));
+vi.mock('../../../workspace/exercises/own-test-files.ts', () => import('./stubs.ts'));
+vi.mock('../../../apps/grade/feedback/feedback.ts', () => import('./stubs.ts'));
+
+const FILE = 'week/assignment.txt';
+const MARKS = 'week/marks.csv';
+const NAMES = ['Ada', 'Bob', 'Cy', 'Di', 'Eve'];
+let course: CourseFolder;
+
+const fill = (person: string, cells: Record<string, string | number>) =>
+  course.fill(MARKS, person, cells);
+const handIn = (prefix: string, points: number) =>
+  course.write(`week/hand-ins/${prefix}majority-quorum.ts`, `export const points = ${points};`);
+/** The groups of Ada, Bob and so on, whose ids begin at 101. */
+const saveGroups = (...groups: string[]) =>
+  course.write(
+    'week/groups.csv',
+    groups.map((group, nth) => [101 + nth, group]),
+  );
+
+function exportCanvas(...groups: string[]): void {
+  course.write('week/list.csv', [
+    ['Student', 'ID', 'Section', 'Group'],
+    ...NAMES.map((name, nth) => [name, 101 + nth, 'A', groups[nth] ?? '']),
+  ]);
+}
+
+function exportMoodle(...groups: string[]): void {
+  course.write('week/list.csv', [
+    ['Identifier', 'Full name', 'Group', 'Grade', 'Maximum grade'],
+    ...NAMES.map((name, nth) => [101 + nth, name, groups[nth] ?? 'Default group', '', 100]),
+  ]);
+}
+
+async function grade(...options: string[]) {
+  const run = await course.grade(FILE, ...options);
+  const upload = course.read('week/results/upload.csv').flatMap((row) => {
+    const name = row.find((cell) => NAMES.includes(cell));
+    return name ? `${name} ${row.findLast(Boolean)}` : [];
+  });
+  return { ...run, upload: upload.join(', ') };
+}
+
+const settled = (upload: string) => ({ exitCode: 0, upload });
+const asked = (question: string, upload: string) => ({
+  exitCode: 1,
+  said: expect.stringContaining(question),
+  upload,
+});
+
+beforeEach(() => {
+  course = new CourseFolder();
+  course.write(FILE, '00');
+  exportCanvas();
+});
+
+describe('groups', () => {
+  beforeEach(() => saveGroups('Red', 'Red', 'Blue', 'Blue'));
+
+  test('that agree raise no question, and stand in the table', async () => {
+    exportCanvas('Monday', 'Friday', 'Monday', 'Friday');
+    handIn('red_102_901_', 20);
+    handIn('cy_103_902_', 70);
+    const run = await grade();
+    expect(run).toMatchObject(settled('Ada 20, Bob 20, Cy 70, Di 70'));
+    expect(run.said).toContain('Di (Blue) 70');
+  });
+
+  test("are asked about if a file has one group's name and another's sender", async () => {
+    handIn('blue_101_901_', 20);
+    handIn('eve_105_902_', 70);
+    expect(await grade()).toMatchObject(
+      asked(
+        "Di (104) by week/groups.csv, but to Ada (101) and Bob (102) by its sender's id",
+        'Eve 70',
+      ),
+    );
+    fill('blue_101', { mark: 'B' });
+    expect(await grade()).toMatchObject(settled('Ada 20, Bob 20, Eve 70'));
+    saveGroups('Red', 'Blue', 'Red', 'Blue');
+    expect(await grade()).toMatchObject(asked("sender's id", 'Eve 70'));
+    saveGroups('Blue', 'Red', 'Blue', 'Red');
+    expect((await grade()).upload).toBe('Ada 20, Cy 20, Eve 70');
+  });
+
+  test('are asked about if the sender is in none', async () => {
+    handIn('red_105_901_', 20);
+    expect(await grade()).toMatchObject(asked("to Eve (105) by its sender's id", ''));
+  });
+
+  test.each([
+    [exportMoodle, 'Red_7_assignsubmission_file/'],
+    [exportMoodle, 'Red-Ada_101_assignsubmission_file/'],
+    [exportMoodle, 'Ada/'],
+    [exportCanvas, 'red_101_901_'],
+  ])('are compared with those of %o for %s', async (exportList, prefix) => {
+    handIn(prefix, 20);
+    exportList('Red', 'Blue', 'Red', 'Blue');
+    expect(await grade()).toMatchObject(asked('Cy (103) by the groups in week/list.csv', ''));
+    fill(prefix.slice(0, -1), { mark: 'B' });
+    expect(await grade()).toMatchObject(settled('Ada 20, Cy 20'));
+    fill(prefix.slice(0, -1), { mark: '' });
+    saveGroups('Red', 'Blue', 'Red', 'Blue');
+    expect(await grade()).toMatchObject(settled('Ada 20, Cy 20'));
+  });
+
+  test('may be left over if their members hand in separately', async () => {
+    handIn('ada_101_901_', 100);
+    course.write('week/hand-ins/bob_102_902_majority-quorum.ts', 'export const isMine = true;');
+    handIn('cy_103_903_', 70);
+    expect(await grade()).toMatchObject(asked('Is week/groups.csv left over', ''));
+    fill('groups.csv', { mark: 'A' });
+    expect(await grade()).toMatchObject(settled('Ada 100, Bob 100, Cy 70, Di 70'));
+  });
+});
+
+test('--overwrite with a name uploads nobody else, and notices an old list', async () => {
+  handIn('Ada/', 20);
+  handIn('Bob/', 70);
+  await grade();
+  fill('Ada', { mark: 90 });
+  const run = await grade('--overwrite', '101');
+  expect(run).toMatchObject(settled('Ada 90'));
+  expect(run.said).toContain('names Ada (101), but week/list.csv has no mark to replace');
+});
+
+test("a total is withheld for namesakes, until Moodle's lists have their addresses", async () => {
+  const total = async (hasAddresses: boolean) => {
+    for (const [week, exercise, file] of [
+      [1, '00', 'majority-quorum.ts'],
+      [2, '01', 'lamport-clock.ts'],
+    ] as const) {
+      const students = ['Ann Lee', 'Ann Lee', 'Bob'].map((name, nth) => {
+        const id = 10 * week + nth;
+        const path = `${week}/hand-ins/${name}_${id}_assignsubmission_file/${file}`;
+        course.write(path, `export const points = ${20 + nth};`);
+        return [id, name, hasAddresses ? `s${nth}@example.org` : '', '', 100];
+      });
+      course.write(`${week}/assignment.txt`, exercise);
+      course.write(`${week}/list.csv`, [
+        ['Identifier', 'Full name', 'Email address', 'Grade', 'Maximum grade'],
+        ...students,
+      ]);
+    }
+    const run = await course.grade('1/assignment.txt', '2/assignment.txt', '--csv', 'total.csv');
+    const totals = course.read('total.csv').map((row) => row.at(-1));
+    return [run.exitCode, ...totals.slice(1)].join(' ');
+  };
+  expect(await total(false)).toBe('1 withheld withheld 44 withheld withheld');
+  expect(await total(true)).toBe('0 40 42 44');
+});
