@@ -42,7 +42,7 @@ const ESCAPED = `
     socket.on('error', () => {}).resume();
   });`;
 
-async function could({ execPath, execArgv, env }: Omit<Sandbox, 'sentences'>) {
+async function could({ execPath, execArgv, env }: Omit<Sandbox, 'isComplete' | 'sentences'>) {
   const { stdout } = await promisify(execFile)(execPath, [...execArgv, '-e', ESCAPED], { env });
   return stdout.split('\n').filter((line) => line !== '');
 }
