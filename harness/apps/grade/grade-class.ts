@@ -18,7 +18,7 @@ import {
 import { checkedPrivatePoints } from './judging/private-grades.ts';
 import { checkSeed } from './judging/seed.ts';
 import { applyCorrections, deductPenalties, warnOfMissedCap } from './marks/corrections.ts';
-import type { Correction, DoubtedDecision, FoundClass } from './marks/decisions.ts';
+import type { Comparison, Correction, DoubtedDecision, FoundClass } from './marks/decisions.ts';
 import { countQuizzes, uncountQuizzes } from './marks/scores.ts';
 import { type Results, selectPart } from './parts.ts';
 import type { ChosenCandidates, QuestionSubject } from './questions/answers.ts';
@@ -51,6 +51,7 @@ export interface ClassGrades {
   readonly leftOut: readonly string[];
   /** A sentence if the cap may have missed some marks. */
   readonly aboutCap: readonly string[];
+  readonly comparison: Comparison;
 }
 
 /** @throws UserError if a table is wrong, or an output can't be written. That's before any hand-in is judged */
@@ -98,13 +99,21 @@ export async function gradeClass(job: GradingJob, handIns: HandIns): Promise<Cla
     first.obvious.size > 0 || withoutMarks.length < corrections.length
       ? await gradeAll(withAnswers(job, handIns, counted, withObvious).checkouts, corrections)
       : first;
-  const grades = people
+  const marked = people
     .map((each) => countQuizzes(each, isConcerned(job, each) ? scores : []))
-    .map((each) => deductPenalties(each, corrections))
-    .map((each) => withDoubts(each, isConcerned(job, each) ? doubts : []));
+    .map((each) => deductPenalties(each, corrections));
+  // A part only has some of the class.
+  const judged = { found: foundClass, grades: marked, checkouts, cap };
+  const comparison = (!options.part && decisions.compare?.(judged)) || NO_CHANGES;
+  const grades = marked.map((each) =>
+    withDoubts(each, isConcerned(job, each) ? doubts : [], comparison),
+  );
 
-  const rows = keepsQuestions ? questionRows(found.ownerQuestions, open) : [];
-  const unowned = unownedQuestions(found);
+  const rows = [
+    ...(keepsQuestions ? questionRows(found.ownerQuestions, open) : []),
+    ...comparison.questions.map(({ row }) => row),
+  ];
+  const unowned = [...unownedQuestions(found), ...comparison.questions.map((it) => it.question)];
   const questions = [...grades.flatMap((each) => each.questions ?? []), ...unowned];
   const writesMarks = gradebook || options.csv || keepsQuestions;
   const isIncomplete =
@@ -128,6 +137,7 @@ export async function gradeClass(job: GradingJob, handIns: HandIns): Promise<Cla
     rows,
     leftOut: leftOut.filter((sentence) => !questions.some(({ text }) => text.startsWith(sentence))),
     aboutCap: warnOfMissedCap(people, cap),
+    comparison,
   };
 }
 
@@ -148,11 +158,25 @@ function withAnswers(
   return applyAnswers(checkouts, counted, answers, decisions);
 }
 
-function withDoubts(person: Graded, doubts: readonly DoubtedDecision[]): Graded {
-  const own = doubts
-    .filter(({ checkout }) => checkout === person.checkout)
-    .map(({ id, text }) => ({ text, exercise: id, isAboutDecisions: true }) as const);
-  return { ...person, questions: [...(person.questions ?? []), ...own] };
+function withDoubts(
+  person: Graded,
+  doubts: readonly DoubtedDecision[],
+  comparison: Comparison,
+): Graded {
+  const isTheirs = ({ checkout }: { checkout: string }) => checkout === person.checkout;
+  const gone = comparison.doubts.filter(isTheirs);
+  const shared = comparison.questions
+    .filter(({ withholds }) => withholds.includes(person.checkout))
+    .map(({ question }) => question);
+  // What becomes of a decision only matters once it's clear what becomes of the work.
+  const missed = [...gone, ...comparison.givenUp.filter(isTheirs)].map(({ id }) => id);
+  const others = doubts.filter(
+    (it) => isTheirs(it) && !(it.isAboutEarlier && missed.includes(it.id)),
+  );
+  const own = [...gone, ...others].map(
+    ({ id, text }) => ({ text, exercise: id, isAboutDecisions: true }) as const,
+  );
+  return { ...person, questions: [...(person.questions ?? []), ...own, ...shared] };
 }
 
 /** The sentences about what isn't graded, as they have to read once this person's chosen files count. */
@@ -212,5 +236,6 @@ function isTeamwork({ isSolution, people }: CopiedCode): boolean {
   return !isSolution && people.every(({ group }) => group && group === people[0]?.group);
 }
 
+const NO_CHANGES: Comparison = { doubts: [], givenUp: [], questions: [], accepted: [] };
 /** Without any checkout, it's this one. */
 const HERE = { checkout: 'here', name: 'here', folder: undefined };

@@ -28,7 +28,7 @@ import { plural } from '../../engine/text/plural.ts';
 import type { Exercise } from '../../workspace/exercises/catalog.ts';
 import { workingDirectory } from '../../workspace/exercises/typed-path.ts';
 import { save } from '../../workspace/system/save.ts';
-import { checkRecalled } from './check-recalled.ts';
+import { askForResitScores, checkRecalled } from './check-recalled.ts';
 import { CorrectedVersions } from './corrected-versions.ts';
 import { choiceKey, type MarkSheet, readMarkSheet } from './mark-sheet.ts';
 import type { ReleasedOptions } from './options.ts';
@@ -83,7 +83,8 @@ export function gradeAsReleased(
       // Nobody should wait ten minutes to hear that one of these can't be written.
       for (const file of [questions, quizFolder && join(quizFolder, QUIZ_FILES.key)])
         if (file) save(resolve(workingDirectory(), file), '', 'a');
-      return decided;
+      const aboutResit = recalled ? askForResitScores(recalled, found, scores) : [];
+      return { ...decided, doubts: [...decided.doubts, ...aboutResit] };
     },
   };
   const job = { ...plain, decisions };

@@ -2,11 +2,12 @@
 import { existsSync } from 'node:fs';
 import type { Checkout } from '../../apps/grade/hand-ins/checkouts.ts';
 import { hasOnlyStubCode } from '../../apps/grade/hand-ins/work.ts';
-import type { FoundClass } from '../../apps/grade/marks/decisions.ts';
+import type { DoubtedDecision, FoundClass, ScoreSheet } from '../../apps/grade/marks/decisions.ts';
 import type { UploadedMark } from '../../apps/grade/record/uploads.ts';
 import { UserError } from '../../base/user-error.js';
 import { attemptIn } from '../../workspace/exercises/attempts-folder.ts';
-import { exercises } from '../../workspace/exercises/catalog.ts';
+import { exercises, numberOf } from '../../workspace/exercises/catalog.ts';
+import { formatPath } from '../../workspace/exercises/typed-path.ts';
 import { digestOfHandIn, uploadedPartsOf } from './corrected-versions.ts';
 import type { ReleasedOptions } from './options.ts';
 import { coversExercises, formatSettings, type RecalledAssignment } from './recall.ts';
@@ -51,6 +52,23 @@ export function checkRecalled(
       `This could be another class, because the settings in ${file} are for another folder and other students.`,
       "give --questions a new file, or put these hand-ins into that assignment's folder",
     );
+}
+
+/** A question for each hand-in of a resit whose exercise had a score in another sitting, and has no table in this one. */
+export function askForResitScores(
+  { otherScores = [] }: RecalledAssignment,
+  { checkouts, counted }: FoundClass,
+  scores: readonly ScoreSheet[],
+): readonly DoubtedDecision[] {
+  return counted.flatMap((exercise) => {
+    const { id } = exercise;
+    const other = otherScores.find((quiz) => quiz.exercise === id);
+    if (!other || scores.some((sheet) => sheet.exercises.includes(id))) return [];
+    const text = `The scores for ${numberOf(exercise)} in ${formatPath(other.file)} are those of another sitting. Give --corrections that file to count them here too, or a table with this sitting's scores, in which 'excused' counts the code alone.`;
+    return checkouts
+      .filter((person) => digestOfHandIn(person, exercise))
+      .map(({ checkout }) => ({ checkout, id, text }));
+  });
 }
 
 /** A whole checkout still has last week's code, so this looks whether half of the class has worked on something else. */

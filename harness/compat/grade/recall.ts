@@ -14,6 +14,7 @@ import {
   type ClassSettings,
   memoryFilesOf,
   readClassSettings,
+  type RememberedQuiz,
 } from './settings.ts';
 
 export interface RecalledAssignment {
@@ -28,6 +29,8 @@ export interface RecalledAssignment {
   readonly related: readonly AssignmentSettings[];
   /** Whether it takes settings, and all of them were saved for other hand-ins. */
   readonly isFromOtherFolder: boolean;
+  /** Set for a resit: the tables of scores of the other sittings, which it doesn't take. */
+  readonly otherScores: readonly RememberedQuiz[] | undefined;
   /** The given options, and the remembered ones that were left out. */
   readonly options: ReleasedOptions;
   /** What the instructor has to know about that. */
@@ -55,11 +58,15 @@ export function recallAssignment(
   const columns = known ? [known] : related.filter((it) => hasExercises(it, only));
   const quizzes = settings.quizzes.filter(({ exercise }) => coversExercises(only, [exercise]));
   const isLeftOut = (path: string) => !given.corrections?.some((it) => leadsTo(it, path));
+  const counting = quizzes.filter(({ counts }) => counts);
+  const isResit = known
+    ? known.scores !== undefined
+    : related.length > 0 && related.every((it) => !hasFolder(it, typed) && differsFrom(it, given));
   const tables = new Set([
     // A file that an entry doesn't list was named after its last run, so that file wins.
     ...related.flatMap(({ corrections }) => corrections).filter((path) => !own.includes(path)),
     ...own,
-    ...quizzes.filter(({ counts }) => counts).map((quiz) => quiz.file),
+    ...(isResit ? (known?.scores ?? []) : counting.map((quiz) => quiz.file)),
   ]);
   const recalled = {
     only: given.only || only.length === 0 ? undefined : only,
@@ -94,6 +101,7 @@ export function recallAssignment(
     related,
     isFromOtherFolder:
       used !== '' && related.length > 0 && !related.some((it) => hasFolder(it, typed)),
+    otherScores: isResit ? counting : undefined,
     options: { ...recalled, ...given, corrections },
     sentences: [...(used ? [`Remembered in ${file}: ${used}`] : []), ...reminders],
   };

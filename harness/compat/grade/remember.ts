@@ -35,7 +35,10 @@ export function rememberAssignment(
     );
     return;
   }
-  const quizzes = updateQuizzes(options, settings.quizzes, graded);
+  // A resit's scores stay in its own entry, so that the first sitting doesn't take them either.
+  const quizzes = recalled.otherScores
+    ? settings.quizzes
+    : updateQuizzes(options, settings.quizzes, graded);
   const current = isTrial(recalled) ? undefined : settingsOf(typed, given, recalled, graded);
   const assignments = current
     ? [...settings.assignments.filter((each) => each !== known), current]
@@ -64,7 +67,7 @@ function isTrial({ options, settings, only, known }: RecalledAssignment): boolea
 function settingsOf(
   typed: readonly string[],
   given: ReleasedOptions,
-  { only, known, related, options }: RecalledAssignment,
+  { only, known, related, options, otherScores }: RecalledAssignment,
   { scores }: RunQuizzes,
 ): AssignmentSettings {
   const corrections = (options.corrections ?? []).filter(
@@ -84,6 +87,7 @@ function settingsOf(
     cap: own.cap,
     assignment: options.assignment ?? known?.assignment,
     corrections: own.corrections?.length ? corrections.map(resolveTypedPath) : [],
+    scores: otherScores && scores.map(({ file }) => resolveTypedPath(file)),
   };
 }
 
@@ -116,6 +120,6 @@ function describeAssignment(
     .map(({ file }) => file);
   return formatSettings({
     ...settings,
-    corrections: [...settings.corrections, ...new Set(scores.toSorted())],
+    corrections: [...settings.corrections, ...new Set((settings.scores ?? scores).toSorted())],
   });
 }

@@ -30,6 +30,8 @@ export interface AssignmentSettings {
   readonly borrows?: true | undefined;
   /** If two of these files correct the same mark, the first one wins. */
   readonly corrections: readonly string[];
+  /** Set for a resit, which only counts the tables of scores that were typed for it. */
+  readonly scores?: readonly string[] | undefined;
 }
 
 /** The table of scores of a quiz, or of another mark from outside the tests. */
@@ -65,6 +67,7 @@ function mapPaths(
       ...each,
       handIns: each.handIns.map(convert),
       corrections: each.corrections.map(convert),
+      scores: each.scores?.map(convert),
     })),
     quizzes: quizzes.map((each) => ({ ...each, file: convert(each.file) })),
   };
@@ -87,6 +90,7 @@ const SHAPE: JsonShape = {
     assignment: absentOr((title) => typeof title === 'string'),
     borrows: absentOr((borrows) => borrows === true),
     corrections: arePaths,
+    scores: absentOr(arePaths),
   },
   quizzes: {
     exercise: isExerciseId,

@@ -11,10 +11,13 @@ import {
 } from '../../../workspace/exercises/typed-path.ts';
 import { tryToGet } from '../../../workspace/system/try-to-get.ts';
 import type { GradeOptions, GradingJob } from '../job.ts';
+import { readRecord } from '../record/uploads.ts';
+import { ASSIGNMENT_ID, titleOfNewColumn } from '../reports/gradebook.ts';
 import { liesIn } from '../reports/outputs.ts';
-import { readRoster } from '../roster/roster.ts';
+import { readRoster, type Roster } from '../roster/roster.ts';
 import { REMARKS } from '../run-job.ts';
 import { type AssignmentFile, parseAssignment } from './assignment-file.ts';
+import { withComparison } from './changes.ts';
 import { withGroups } from './groups.ts';
 import { type MarksTable, readMarksTable } from './marks-table.ts';
 import { decisionsIn } from './table-decisions.ts';
@@ -50,16 +53,39 @@ export function openAssignment(typed: string): OpenAssignment {
   const table = readMarksTable(paths.marks);
   const { seed, cap } = settings;
   const only = settings.exercises.map(({ exercise }) => exercise.id);
+  const record = readRecord(paths.record);
+  const column = roster?.platform === 'Canvas' ? columnsFor(settings, roster)[0] : undefined;
+  const compared = { record, table, settings, column, hasList: roster !== undefined };
   const job = {
     typed: [paths.handIns],
     options: { only, seed, cap },
     roster,
     gradebook: undefined,
-    decisions: decisionsIn(table, settings),
-    uploads: [],
+    decisions: withComparison(decisionsIn(table, settings), compared),
+    uploads: record.marks,
     ...REMARKS,
   };
   return { paths, settings, table, job };
+}
+
+/** The columns in Canvas that the marks may go to. The whole title has to fit, since `Week 1` is also a part of `Week 10`. */
+export function columnsFor(
+  { column, exercises }: AssignmentFile,
+  { titles }: Roster,
+): readonly string[] {
+  const wanted =
+    column?.title ??
+    titleOfNewColumn(
+      exercises.map(({ exercise }) => exercise).toSorted((a, b) => a.id.localeCompare(b.id)),
+    );
+  const fitting = titles.filter(
+    (title) =>
+      ASSIGNMENT_ID.test(title) &&
+      [title, title.replace(ASSIGNMENT_ID, '')].some(
+        (it) => it.toLowerCase() === wanted.toLowerCase(),
+      ),
+  );
+  return column || fitting.length > 0 ? fitting : [wanted];
 }
 
 function pathsBeside(settings: string) {

@@ -13,13 +13,13 @@ import type { GradeOptions, GradingJob } from '../job.ts';
 import { isThere } from '../judging/grade-checkout.ts';
 import type { ClassPart } from '../parts.ts';
 import { writeQuiz } from '../quiz/quiz.ts';
-import { readUploads } from '../record/uploads.ts';
+import { recordLastRun } from '../record/uploads.ts';
 import { ASSIGNMENT_ID, gradebookFor } from '../reports/gradebook.ts';
 import { sourcesIn } from '../reports/write-grades.ts';
 import { describeRoster } from '../roster/roster.ts';
 import { REMARKS, runGradingJob } from '../run-job.ts';
 import { lineError } from '../sheet.ts';
-import { allowOptions, openAssignment, type OpenAssignment } from './folder.ts';
+import { allowOptions, columnsFor, openAssignment, type OpenAssignment } from './folder.ts';
 import { saveVerdicts, useSavedVerdicts } from './saved-verdicts.ts';
 import { updateMarksTable } from './update-table.ts';
 
@@ -38,6 +38,7 @@ export async function gradeAssignment(typed: string, given: GradeOptions): Promi
   return runGradingJob(job, {
     writeTable(graded) {
       const openRows = updateMarksTable(table, graded, delimiter);
+      if (graded.comparison.lastRun) recordLastRun(paths.record, graded.comparison.lastRun);
       // An earlier run's page would otherwise stay for somebody whose hand-in has gone.
       const pages = filesAt(resolve(workingDirectory(), paths.feedback));
       for (const page of pages.filter((file) => file.endsWith('.html'))) removeFile(page);
@@ -92,27 +93,19 @@ function withOutputs(assignment: OpenAssignment, given: GradeOptions): GradingJo
     ...job,
     options,
     gradebook,
-    uploads: readUploads(paths.record),
     uploadRecord: paths.record,
   };
 }
 
-/** The whole title has to fit, since `Week 1` is also a part of `Week 10`. @throws UserError unless exactly one does */
-function findColumn({
-  settings: { column },
-  paths,
-  job: { roster },
-}: OpenAssignment): string | undefined {
+/** @throws UserError unless exactly one title fits */
+function findColumn({ settings, paths, job: { roster } }: OpenAssignment): string | undefined {
+  const { column } = settings;
   if (column === undefined) return undefined;
   const wrong = (why: string) => lineError(paths.settings, column.line, why);
   if (roster?.platform !== 'Canvas')
     throw wrong(`a column needs Canvas's gradebook in ${paths.list}`);
   const all = roster.titles.filter((title) => ASSIGNMENT_ID.test(title));
-  const [title, another] = all.filter((each) =>
-    [each, each.replace(ASSIGNMENT_ID, '')].some(
-      (it) => it.toLowerCase() === column.title.toLowerCase(),
-    ),
-  );
+  const [title, another] = columnsFor(settings, roster);
   if (title !== undefined && another === undefined) return title;
   throw wrong(
     `'${column.title}' has to be exactly one assignment in ${paths.list}, which has ${all.join(', ') || 'none'}`,

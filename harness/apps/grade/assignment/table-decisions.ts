@@ -71,11 +71,14 @@ function decide(table: MarksTable, settings: AssignmentFile, found: FoundClass):
   const groups = groupedBy(all, ({ filesKey }) => filesKey);
   const groupOf = ({ filesKey }: CurrentVersion) => groups.get(filesKey) ?? [];
   const doubts = all.flatMap((it) => {
+    const earlier = findEarlierDecision(file, it, filled);
     const text =
       findDisagreement(file, it, groupOf(it)) ??
-      findEarlierDecision(file, it, filled) ??
+      earlier ??
       findPartnersDecision(file, it, groupOf(it));
-    return text ? { checkout: it.person.checkout, id: it.exercise.id, text } : [];
+    return text
+      ? { checkout: it.person.checkout, id: it.exercise.id, text, isAboutEarlier: text === earlier }
+      : [];
   });
   const scores = settings.exercises.flatMap(({ exercise: { id }, scale }) =>
     scale ? { file, scale, exercises: [id], rows: all.map(scoreOf) } : [],
@@ -133,7 +136,7 @@ function checkOwnerRows(file: string, rows: readonly MarksRow[]): void {
       throw lineError(
         file,
         row.line,
-        "this row asks whose a hand-in is, so it only takes a candidate's letter",
+        "this row isn't about one exercise, so it only takes a candidate's letter",
       );
   for (const same of groupedBy(rows, filesKeyOf).values()) {
     const [one, other] = findRival(same, choiceIn) ?? [];

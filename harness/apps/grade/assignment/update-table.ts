@@ -18,6 +18,7 @@ import {
 import { BETWEEN_CANDIDATES } from './table-decisions.ts';
 import {
   type CurrentVersion,
+  HAS_LEFT,
   isOwnerRow,
   keyedRows,
   listCurrentVersions,
@@ -66,15 +67,19 @@ export function updateMarksTable(
     const next = [...added].find((it) => it.key.split('-')[0] === key.split('-')[0]);
     if (!row.isFilled && next && added.delete(next)) return [withCells(next)];
     if (!row.isFilled && nth > lastFilled) return [];
-    const isAnswered = isOwnerRow(row) && graded.found.asked.has(key);
+    const isAnswered =
+      isOwnerRow(row) && (graded.found.asked.has(key) || graded.comparison.accepted.includes(key));
+    const hasLeft = !isOwnerRow(row) && !versions.some(({ workKey }) => key.startsWith(workKey));
     if (row.isFilled && !isAnswered) outdated.push(row.line);
-    return [withCells({ key, question: isAnswered ? '' : NO_LONGER_COUNTS }, cells)];
+    return [
+      withCells({ key, question: isAnswered ? '' : hasLeft ? HAS_LEFT : NO_LONGER_COUNTS }, cells),
+    ];
   });
   writeMarksTable(table, [...kept, ...[...added].map((own) => withCells(own))], delimiter);
   if (remarks.length > 0) REMARKS.list([...remarks, "A mark of your own belongs under 'mark'."]);
   if (outdated.length > 0)
     REMARKS.say(
-      `What's in ${nameLines(outdated, file)} doesn't count, because it's about earlier versions.`,
+      `What's in ${nameLines(outdated, file)} doesn't count, because it's about earlier versions, or about students or exercises that have left.`,
     );
   const lines = readMarksTable(file)
     .rows.filter(({ key }) => current.get(key)?.candidates)
@@ -100,7 +105,7 @@ function currentRows(
     const { exercises, questions = [] } = grades.find((each) => each.checkout === checkout)!;
     const grade = exercises.find(({ id }) => id === exercise.id)!;
     const texts = questions
-      .filter(({ exercise: id = exercise.id }) => id === exercise.id)
+      .filter(({ exercise: id = exercise.id, heading }) => id === exercise.id && !heading)
       .map(({ text }) => text);
     return {
       person: name,

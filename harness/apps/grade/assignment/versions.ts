@@ -32,7 +32,7 @@ export function listCurrentVersions({ people, asked }: FoundClass): readonly Cur
   );
 }
 
-/** Whether a row asks whose a hand-in is. */
+/** Whether a row asks whose a hand-in is, or about a change since the last run. */
 export function isOwnerRow({ key }: MarksRow): boolean {
   return key !== '' && !key.includes('-');
 }
@@ -45,7 +45,7 @@ export function filesKeyOf({ key }: MarksRow): string {
 /**
  * The table's rows, each with its key. A row that the lecturer has added gets that of the version which the table showed.
  *
- * @throws UserError if a filled row doesn't fit its key, or isn't about this assignment
+ * @throws UserError if a filled row doesn't fit its key, or was typed for nobody in this assignment
  */
 export function keyedRows(
   { file, rows }: MarksTable,
@@ -61,10 +61,23 @@ export function keyedRows(
     const [version, another] = versions.filter((it) =>
       row.key ? row.key.startsWith(it.workKey) : called.includes(it.person) && isNamed(it),
     );
-    if (version === undefined)
-      throw wrong(
-        `this assignment has no exercise '${row.exercise}' of '${row.person}', so check assignment.txt and list.csv, or delete the row`,
+    if (version === undefined) {
+      if (!row.key)
+        throw wrong(
+          `this assignment has no exercise '${row.exercise}' of '${row.person}', so check assignment.txt and list.csv, or delete the row`,
+        );
+      // The student or the exercise has left, unless the row may be meant for somebody who has no other one.
+      const meant = versions.find(
+        (it) =>
+          called.includes(it.person) &&
+          isNamed(it) &&
+          !rows.some(({ key }) => key.startsWith(it.workKey)),
       );
+      if (meant === undefined) return row;
+      throw wrong(
+        `it names ${row.person}, but its key was made for another id, so empty the key if the row should count, or else delete the row`,
+      );
+    }
     if (another)
       throw wrong(`'${row.person}' could be ${version.person.name} or ${another.person.name}`);
     // A name that fits nobody may have changed, or have lost letters in a spreadsheet.
@@ -82,5 +95,8 @@ export function keyedRows(
   });
 }
 
+/** What the column `question` says once a student has left the course, or an exercise the assignment. */
+export const HAS_LEFT =
+  "This student or exercise isn't in the assignment any more, so the row no longer counts.";
 /** What the column `question` says in a filled row about other files than today's. */
 export const NO_LONGER_COUNTS = 'This row is about an earlier version, so it no longer counts.';

@@ -41,6 +41,8 @@ export interface GradingQuestion {
   readonly isAboutQuiz?: true;
   /** Whether it's about the instructor's own cells, so that no mark settles it until those are mended. */
   readonly isAboutDecisions?: true;
+  /** Whom it's about, such as `Everybody`, if it has a row of its own in the instructor's table. */
+  readonly heading?: string;
 }
 
 /** A question about files, before it's known whose they are. */

@@ -3,9 +3,12 @@
 import type { Exercise } from '../../../workspace/exercises/catalog.ts';
 import { guaranteeTable } from '../../../workspace/exercises/guarantee-table.ts';
 import type { Checkout } from '../hand-ins/checkouts.ts';
-import type { ScoreScale } from '../judging/grade-checkout.ts';
+import type { GradingQuestion } from '../hand-ins/left-out.ts';
+import type { Graded, ScoreScale } from '../judging/grade-checkout.ts';
 import type { ChosenCandidates, QuestionSubject } from '../questions/answers.ts';
 import type { AnswerKeys } from '../questions/choices.ts';
+import type { QuestionRow } from '../questions/question-rows.ts';
+import type { LastRun } from '../record/last-run.ts';
 import type { NamedPerson } from '../roster/typed-names.ts';
 
 /** The instructor's tables. They're read in two steps, because the answers decide whose hand-ins there are. */
@@ -15,6 +18,33 @@ export interface Decisions extends AnswerKeys {
   readonly answers: ChosenCandidates;
   /** @throws UserError with the file and the line, if a table is wrong. That's before any hand-in is judged */
   read(found: FoundClass): DecidedMarks;
+  /** Compares the run with the last one, if there's a record of that. */
+  compare?(judged: JudgedClass): Comparison;
+}
+
+export interface JudgedClass {
+  readonly found: FoundClass;
+  readonly grades: readonly Graded[];
+  /** The files that were judged. */
+  readonly checkouts: readonly Checkout[];
+  readonly cap: number | undefined;
+}
+
+export interface Comparison {
+  /** The work that has gone. */
+  readonly doubts: readonly DoubtedDecision[];
+  /** The work that has gone, and that one question covers for everybody. Earlier decisions about it raise no other. */
+  readonly givenUp: readonly Omit<DoubtedDecision, 'text'>[];
+  /** The open questions that have a row of their own, each with the checkouts whose marks wait for it. */
+  readonly questions: readonly {
+    readonly question: GradingQuestion;
+    readonly row: QuestionRow;
+    readonly withholds: readonly string[];
+  }[];
+  /** The keys of such rows that have their answer. */
+  readonly accepted: readonly string[];
+  /** What the next run compares with. Undefined while one of `questions` is open. */
+  readonly lastRun?: LastRun | undefined;
 }
 
 /** Who and what is graded. */
@@ -66,6 +96,8 @@ export interface DoubtedDecision {
   readonly id: string;
   /** Names the lines, and says what to write there. */
   readonly text: string;
+  /** Whether it only asks what becomes of a decision about an earlier version. */
+  readonly isAboutEarlier?: boolean;
 }
 
 export const NO_DECISIONS: Decisions = {

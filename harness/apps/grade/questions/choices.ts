@@ -26,6 +26,8 @@ import { groupedBy } from '../hand-ins/work.ts';
 export interface CandidateFiles {
   /** The name of the person who has these files. */
   readonly name: string;
+  /** Their id on the class list, or else their name. */
+  readonly student: string;
   /** Their group if it has handed in together, and otherwise their id or name. */
   readonly owner: string;
   readonly exercise: Exercise;
@@ -70,7 +72,7 @@ export function choicesOf(
     const candidates = others.map(({ way, item }) => ({ way, read: () => contentOf(item) }));
     const counted = code && { way: countedWay, read: () => code };
     const owner = group ? `group ${group}` : (id ?? name);
-    const choice = { name, owner, exercise, counted, others: candidates };
+    const choice = { name, student: id || name, owner, exercise, counted, others: candidates };
     const key = keyOf(choice);
     const originals = [...(counted ? [counted] : []), ...candidates];
     const mended = tables.flatMap((table) => changedCopies(table, key, originals));
@@ -82,7 +84,7 @@ export function choicesOf(
 }
 
 /** Names one version of somebody's files by what's in them, because each download may call them something else. */
-function versionKey({ owner, exercise, counted, others }: CandidateFiles): string {
+export function versionKey({ owner, exercise, counted, others }: CandidateFiles): string {
   return questionKey([owner, exercise.id, ...[counted, ...others].map((it) => it?.read() ?? '')]);
 }
 

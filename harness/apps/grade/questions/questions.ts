@@ -64,7 +64,8 @@ export function questionList(
   rows?: string,
 ): string {
   const asked = [...people, { name: 'Owner unknown', questions: unowned }].flatMap(
-    ({ name, questions = [] }) => questions.map((question) => ({ name, ...question })),
+    ({ name, questions = [] }) =>
+      questions.map((question) => ({ name: question.heading ?? name, ...question })),
   );
   const items = [...groupedBy(asked, ({ text }) => text)].map(([text, owners]) => {
     const names = [...new Set(owners.map(({ name }) => name))].join('; ');
@@ -78,7 +79,7 @@ export function questionList(
   const advice = [
     ...new Set(
       asked
-        .filter((it) => !it.isAboutDecisions)
+        .filter((it) => !it.isAboutDecisions || it.heading)
         .map(({ isAboutQuiz }) => (isAboutQuiz ? ABOUT_QUIZ : aboutOthers)),
     ),
   ].join(' ');

@@ -31,13 +31,18 @@ export function writeMemoryFile(file: string, content: object): void {
   save(resolve(workingDirectory(), file), `${JSON.stringify(content, undefined, 2)}\n`, 'atomic');
 }
 
+/** The test of a field that holds one object. */
+export function hasShape(shape: JsonShape): (value: unknown) => boolean {
+  return (value) => findFault(value, shape) === undefined;
+}
+
 function findFault(object: unknown, shape: JsonShape, place = ''): string | undefined {
   const fields: Record<string, unknown> = Object(object);
   for (const [field, expected] of Object.entries(shape)) {
     const value = fields[field];
     const isRight = typeof expected === 'function' ? expected(value) : Array.isArray(value);
     if (!isRight)
-      return `'${field}'${place} ${value === undefined ? 'is missing' : `can't be ${JSON.stringify(value)}`}`;
+      return `'${field}'${place} ${value === undefined ? 'is missing' : `can't be ${JSON.stringify(value).slice(0, MAX_QUOTED)}`}`;
     if (typeof expected === 'function') continue;
     const fault = (value as unknown[])
       .map((entry, nth) => findFault(entry, expected, ` in entry ${nth + 1} of '${field}'${place}`))
@@ -48,6 +53,9 @@ function findFault(object: unknown, shape: JsonShape, place = ''): string | unde
   const unknown = Object.keys(fields).find((field) => !Object.hasOwn(shape, field));
   return unknown === undefined ? undefined : `'${unknown}'${place} is unknown`;
 }
+
+/** In characters, since a field may hold a whole class. */
+const MAX_QUOTED = 200;
 
 export function isFilledText(value: unknown): value is string {
   return typeof value === 'string' && value !== '';

@@ -4,11 +4,20 @@ import { type ExerciseGrade, type Graded, isThere } from '../judging/grade-check
 import { codePointsOf, nameOfScore } from '../marks/scores.ts';
 import {
   absentOr,
+  hasShape,
   isFilledText,
   type JsonShape,
   readMemoryFile,
   writeMemoryFile,
 } from './json-file.ts';
+import { LAST_RUN_SHAPE, type LastRun } from './last-run.ts';
+
+export interface GradeRecord {
+  /** Oldest first. */
+  readonly marks: readonly UploadedMark[];
+  /** Only an assignment's folder has this, and not one that 0.14.0 graded last. */
+  readonly lastRun?: LastRun | undefined;
+}
 
 export interface UploadedMark {
   /** The option that wrote it. */
@@ -65,18 +74,29 @@ function partOf(grade: ExerciseGrade): UploadedPart {
   };
 }
 
+/** @throws UserError if it's damaged */
+export function readRecord(file: string): GradeRecord {
+  const next =
+    "restore that file, or delete it, although the next run then can't tell what has changed";
+  return readMemoryFile<GradeRecord>(file, SHAPE, next) ?? { marks: [] };
+}
+
 /** The marks in a record, oldest first. @throws UserError if it's damaged */
 export function readUploads(file: string): readonly UploadedMark[] {
-  const next = 'delete that file, which only serves to explain why a mark changes';
-  return readMemoryFile<{ marks: UploadedMark[] }>(file, SHAPE, next)?.marks ?? [];
+  return readRecord(file).marks;
+}
+
+export function recordLastRun(file: string, lastRun: LastRun): void {
+  writeMemoryFile(file, { ...readRecord(file), lastRun });
 }
 
 /** A student's other marks stay in the record, because we can't know which upload the instructor imports. */
 export function recordUploads(file: string, marks: readonly UploadedMark[]): void {
   const keyOf = (each: UploadedMark) => `${uploadSubjectOf(each)} ${each.mark}`;
   const renewed = new Set(marks.map(keyOf));
-  const kept = readUploads(file).filter((each) => !renewed.has(keyOf(each)));
-  writeMemoryFile(file, { marks: [...kept, ...marks] });
+  const record = readRecord(file);
+  const kept = record.marks.filter((each) => !renewed.has(keyOf(each)));
+  writeMemoryFile(file, { ...record, marks: [...kept, ...marks] });
 }
 
 /** The same text for all marks of one student for one assignment. */
@@ -85,6 +105,7 @@ export function uploadSubjectOf({ output, student, parts }: UploadedMark): strin
 }
 
 const SHAPE: JsonShape = {
+  lastRun: absentOr(hasShape(LAST_RUN_SHAPE)),
   marks: {
     output: isFilledText,
     student: isFilledText,

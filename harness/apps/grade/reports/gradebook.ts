@@ -225,7 +225,7 @@ function canvas(roster: Roster, assignment: string | undefined): Layout {
   if (chosen !== undefined && !numberIn(pointsPossible?.[chosen]))
     throw new UserError(`${roster.file} has no Points Possible for '${assignment}'.`, NEXT);
   return ([first]) => {
-    const ours = `Kata ${first?.exercises.map(numberOf).join(' ')}`;
+    const ours = titleOfNewColumn(first?.exercises ?? []);
     // An earlier upload may have made that assignment, whose marks have to stay too.
     const column =
       chosen ??
@@ -250,6 +250,10 @@ function canvas(roster: Roster, assignment: string | undefined): Layout {
       ],
     };
   };
+}
+
+export function titleOfNewColumn(exercises: readonly { readonly id: string }[]): string {
+  return `Kata ${exercises.map(numberOf).join(' ')}`;
 }
 
 function columnOf(assignment: string, { titles, file }: Roster): number {

@@ -65,6 +65,8 @@ describe('assignment.txt', () => {
     );
     fill('Ada', { score: '12,5' });
     fill('Bob', { score: 'excused' });
+    expect((await grade()).said).toContain('the cap went from none to 10%.');
+    fill('Everybody', { mark: 'A' });
     expect(await upload()).toBe('Ada 55, Bob 100');
   });
 
