@@ -11,7 +11,7 @@ export function exerciseArgument(): Argument {
 
 /** Somebody's code instead of what's in this checkout. */
 export function fromOption(): Option {
-  return new Option('--from <folder>', "somebody's checkout, folder or file, or solutions");
+  return new Option('--from <folder>', "somebody's checkout, folder, file or ZIP, or solutions");
 }
 
 const ONE_GUARANTEE = "one guarantee alone, by its id or its level's number";

@@ -3,6 +3,7 @@ import { UserError } from '../../base/user-error.js';
 import { attemptIn, attemptsFolder } from '../../workspace/exercises/attempts-folder.ts';
 import { type Exercise, numberOf } from '../../workspace/exercises/catalog.ts';
 import { formatPath, workingDirectory } from '../../workspace/exercises/typed-path.ts';
+import { ARCHIVE } from '../grade/hand-ins/archive.ts';
 import { checkoutsIn, type FoundCheckouts } from '../grade/hand-ins/checkouts.ts';
 
 /**
@@ -16,7 +17,9 @@ export function peopleIn(
   exercise: Exercise,
   name: string | undefined,
 ): Pick<FoundCheckouts, 'checkouts' | 'leftOut'> {
-  const folder = name === undefined ? folderWith(exercise, typed) : undefined;
+  // A ZIP may have a whole class in it.
+  const folder =
+    name === undefined && !ARCHIVE.test(typed) ? folderWith(exercise, typed) : undefined;
   if (folder !== undefined)
     return { checkouts: [{ checkout: typed, name: typed, folder }], leftOut: [] };
   const found = checkoutsIn(typed);

@@ -1,4 +1,7 @@
 import type { Graded } from './judging/grade-checkout.ts';
+import { typedPath, workingDirectory } from '../../workspace/exercises/typed-path.ts';
+import { isJsonArchive } from './hand-ins/archive.ts';
+import { itemAt } from './hand-ins/item.ts';
 import type { Decisions } from './marks/decisions.ts';
 import type { ClassPart } from './parts.ts';
 import type { UploadedMark } from './record/uploads.ts';
@@ -42,7 +45,9 @@ export interface GradeOptions extends GradebookOptions, FormatOptions {
 
 /** Whether these are the results of `--json`, and not hand-ins. */
 export function areResults(typed: readonly string[]): boolean {
-  return typed.length > 0 && typed.every((name) => /\.json$/i.test(name));
+  const isDownload = (name: string) =>
+    isJsonArchive(itemAt(typedPath(name, workingDirectory()) ?? name));
+  return typed.length > 0 && typed.every((name) => /\.json$/i.test(name) && !isDownload(name));
 }
 
 /** Whether the run is an autograder's, whose report a student reads. */

@@ -12,14 +12,18 @@ import {
 } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { UserError } from '../../base/user-error.js';
+import { hasDownloadName } from '../../teaching/attempt/download.ts';
+import { save } from '../system/save.ts';
 import { makeTemporaryFolder } from '../system/temporary-folder.ts';
 import { type Exercise, exercises, hasSolutions, locatePath } from './catalog.ts';
+import { downloadedAttempts, isJsonDownload } from './downloaded-attempts.ts';
 import { needSolutions } from './solution.ts';
 import { formatPath, workingDirectory, typedPath } from './typed-path.ts';
 
 /**
  * The folder that holds somebody's `NN-name/` folders: `from` itself, its `exercises/` if it's a whole checkout,
- * or the folder above if it's one exercise's folder or file. Files that have no such folder are copied into one.
+ * or the folder above if it's one exercise's folder or file. Files that have no such folder are copied into one, and
+ * so are those in a ZIP or a `my-kata.json`.
  *
  * @throws UserError if it isn't there, can't be read, or holds no exercise
  */
@@ -35,6 +39,8 @@ export function attemptsFolder(from: string, workingFolder: string): string {
     if (!existsSync(candidate)) continue;
     if (foldersIn(candidate).some((name) => /^\d\d-/.test(name))) return candidate;
   }
+  const download = downloadAt(path, isFolder);
+  if (download !== undefined) return unpack(download);
   const place = locatePath(path);
   if (place !== undefined) return place.folder ?? folderFor([[place.exercise, path]]);
   if (isFolder) return folderFor(looseAttemptsIn(path));
@@ -60,11 +66,38 @@ export function attemptIn(folder: string | undefined, exercise: Exercise): strin
   return !existsSync(direct) && existsSync(dirname(below)) ? below : direct;
 }
 
+/** The path itself if it's a ZIP or a `my-kata.json`, or such a file that's alone in this folder. */
+function downloadAt(path: string, isFolder: boolean): string | undefined {
+  if (!isFolder) {
+    const isDownload =
+      /\.zip$/i.test(path) || isJsonDownload(basename(path), () => readFileSync(path));
+    return isDownload ? path : undefined;
+  }
+  const [only = '', another] = visibleNamesIn(path);
+  return hasDownloadName(only) && another === undefined ? join(path, only) : undefined;
+}
+
+function unpack(download: string): string {
+  const bytes = reading(download, () => readFileSync(download));
+  const folder = makeTemporaryFolder();
+  try {
+    for (const [path, code] of downloadedAttempts(download, bytes)) save(join(folder, path), code);
+    return folder;
+  } catch (error) {
+    if (error instanceof UserError) throw error;
+    throw new UserError(`${download} can't be used: ${(error as Error).message}.`, nextCommand());
+  }
+}
+
+function visibleNamesIn(folder: string): readonly string[] {
+  return readdirSync(folder).filter((name) => !name.startsWith('.'));
+}
+
 type LooseAttempt = readonly [Exercise, path: string];
 
 /** @throws UserError unless the folder has nothing but exercises' files, since anything else may be another person's */
 function looseAttemptsIn(folder: string): readonly LooseAttempt[] {
-  const names = readdirSync(folder).filter((name) => !name.startsWith('.'));
+  const names = visibleNamesIn(folder);
   const sent = exercises().filter(({ file }) => names.includes(file));
   if (sent[0] === undefined)
     throw new UserError(`${folder} doesn't have any exercises in it.`, nextCommand());

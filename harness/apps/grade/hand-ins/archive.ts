@@ -1,7 +1,9 @@
-// Recognises archives among the hand-ins, and presents a ZIP or tar file as a folder that search.ts can walk through.
-import { tarEntries, zipEntries } from './archive-entries.ts';
+// Recognises archives among the hand-ins, and presents a ZIP, a tar file or a `my-kata.json` as a folder that search.ts
+// can walk through.
+import { isJsonDownload, jsonEntries } from '../../../workspace/exercises/downloaded-attempts.ts';
+import { CUT_OR_DAMAGED, TOO_LARGE, zipEntries } from '../../../workspace/system/zip-entries.ts';
 import { type Item, refuseItem } from './item.ts';
-import { TOO_LARGE } from './left-out.ts';
+import { tarEntries } from './tar-entries.ts';
 import { tryToGet } from '../../../workspace/system/try-to-get.ts';
 
 export const ARCHIVE = /\.(zip|7z|rar|tar|tgz|tar(-\d+)?\.(gz|bz2|xz|zst))$/i;
@@ -23,17 +25,25 @@ export function openArchive(archive: Item): { folder: Item; trouble: string | un
     refuseItem('unpack it first');
   if (archive.size > MAX_IN_ARCHIVE) refuseItem(TOO_LARGE);
   const bytes = archive.read();
+  if (format === 'json')
+    return { folder: folderOf(archive.name, jsonEntries(bytes)), trouble: undefined };
   try {
     const { entries, trouble } =
       format === 'zip' ? zipEntries(bytes, MAX_IN_ARCHIVE) : tarEntries(bytes, MAX_IN_ARCHIVE);
     return { folder: folderOf(archive.name, entries), trouble };
   } catch (error) {
     const isLarge = (error as NodeJS.ErrnoException).code === 'ERR_BUFFER_TOO_LARGE';
-    return refuseItem(isLarge ? TOO_LARGE : "it's damaged or cut off, so ask for it again");
+    return refuseItem(isLarge ? TOO_LARGE : CUT_OR_DAMAGED);
   }
 }
 
+/** Whether it's a `my-kata.json`, which "Download all" gave in older releases. */
+export function isJsonArchive(item: Item): boolean {
+  return item.list === undefined && isJsonDownload(item.name, () => item.read(512));
+}
+
 function formatOf(item: Item): string | undefined {
+  if (isJsonArchive(item)) return 'json';
   const start = tryToGet(() => item.read(512).toString('hex')) ?? '';
   return Object.entries(SIGNATURES).find(([, pattern]) => pattern.test(start))?.[0];
 }

@@ -25,6 +25,8 @@ export function isTypeScript(name: string): boolean {
  */
 export function ownerIn(name: string, isOnlyAbout = (_word: string) => false): string {
   let rest = name.replace(ARCHIVE, '').replace(ENDING, '');
+  // "Download all" gives everybody this name, and My may also be a student's.
+  rest = rest.replace(/(?<!\p{L})my-kata(?:-\d+$)?/iu, 'kata');
   for (const { id, file } of exercisesNamed(name)) {
     const words = basename(file, '.ts').replaceAll('-', '[\\W_]*');
     rest = rest.replace(new RegExp(`(?:^${id.slice(0, 3)})?${words}(?:-\\d$)?`, 'i'), ' ');
@@ -53,7 +55,7 @@ function knownExercises(): readonly Exercise[] {
   return oncePerCommand('exercises to look for in names', exercises);
 }
 
-const ENDING = /(?:\.(?:[mc]?ts|tsx|txt|md|pdf|docx?|xlsx?|od[st]|html|png|jpe?g|db|ini))+$/i;
+const ENDING = /(?:\.(?:[mc]?ts|tsx|txt|json|md|pdf|docx?|xlsx?|od[st]|html|png|jpe?g|db|ini))+$/i;
 const THING =
   /^(?:patterns|of|distributed|systems|kata|main|src|code|solution|submission|essay|docs|part\d*|readme|notes|report|index|feedback|grades|roster|thumbs|desktop)$/i;
 const VERSION =

@@ -154,6 +154,5 @@ export function afterChoice(
 
 export const EMPTY = 'there are no exercises in it';
 export const EMPTY_FILE = "it's empty, so ask for it again";
-export const TOO_LARGE = "it's too large, so unpack it yourself";
 export const TOO_LONG = 'it has more than a megabyte, so ask for a shorter one';
 export const UNREADABLE = "it's a link or can't be read, so ask for it again";

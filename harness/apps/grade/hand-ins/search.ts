@@ -14,16 +14,7 @@ import { exerciseByExports, otherExercisesIn } from './exports.ts';
 import { exercisesNamed, isTypeScript, peopleAmong, personIn } from './file-names.ts';
 import { isSubmission, METADATA, submittersIn } from './gradescope-export.ts';
 import { type Item, itemsIn, refuseItem } from './item.ts';
-import {
-  EMPTY,
-  EMPTY_FILE,
-  LeftOut,
-  joinWay,
-  TOO_LARGE,
-  TOO_LONG,
-  UNREADABLE,
-  type Way,
-} from './left-out.ts';
+import { EMPTY, EMPTY_FILE, LeftOut, joinWay, TOO_LONG, UNREADABLE, type Way } from './left-out.ts';
 import {
   feedbackPagesAmong,
   isHandedOut,
@@ -33,6 +24,7 @@ import {
 } from './our-files.ts';
 import { uploadNamed, uploadOn } from './platforms.ts';
 import { type HandedInAttempt, joinedByName, poolAttempts, type Work } from './work.ts';
+import { TOO_LARGE } from '../../../workspace/system/zip-entries.ts';
 import { tryToGet } from '../../../workspace/system/try-to-get.ts';
 
 /** Walks through folders and archives. Everything in a class's folder is a hand-in, with or without attempts. */

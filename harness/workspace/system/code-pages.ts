@@ -2,7 +2,7 @@
 // code pages, and takes the one whose result has the fewest "oddities": character sequences that real names rarely
 // have.
 import { isUtf8 } from 'node:buffer';
-import { tryToGet } from '../../../workspace/system/try-to-get.ts';
+import { tryToGet } from './try-to-get.ts';
 
 /**
  * The file names of one archive. Many programs don't say which code page they write, so it's the one in which all names
