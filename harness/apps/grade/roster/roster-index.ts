@@ -2,6 +2,7 @@
 // student number in its path. Names are indexed without capitals, accents and spaces, and in each rotation of their
 // words, so that `lee_ada.zip` finds Ada Lee.
 import { basename } from 'node:path';
+import { hasDownloadName } from '../../../teaching/attempt/download.ts';
 import { ARCHIVE } from '../hand-ins/archive.ts';
 import type { Submitter } from '../hand-ins/gradescope-export.ts';
 import { uploadOn } from '../hand-ins/platforms.ts';
@@ -85,6 +86,8 @@ export class RosterIndex {
   }
 
   #namedIn(text: string): readonly Owner[] {
+    // Somebody's login may be `my` or `kata`.
+    if (hasDownloadName(text)) return [];
     const words = wordsIn(text.replace(ARCHIVE, ''));
     const hits: (readonly Owner[])[] = [];
     // GitHub Classroom's repositories end in the login or the team.

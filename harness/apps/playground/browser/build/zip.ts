@@ -1,5 +1,6 @@
 // Writes and reads small ZIP files in a browser. The offsets are those of the ZIP specification (PKWARE's APPNOTE.TXT).
-// fflate's reader checks no checksum, so damaged code would replace a visitor's own, and zip.js is over 35 kB compressed.
+// fflate's reader checks no checksum, so damaged code would replace a visitor's own, and zip.js would take the page
+// over its limit of size.
 
 export interface ZipFile {
   readonly name: string;
