@@ -139,8 +139,7 @@ export class Attempts {
   /** Writes room.json and room.csv. Everybody in the room who has handed in nothing is listed as absent. */
   saveLists(): void {
     const people = [...this.#people.values()];
-    for (const { name, points, report } of this.#room.people) {
-      const who = digestOfKey(report.key);
+    for (const { who, name, points } of this.#room.attendance) {
       if (!this.#people.has(who)) this.#absent.set(who, { who, name, points });
     }
     const absent = [...this.#absent.values()];

@@ -9,6 +9,7 @@ import { caseOf } from '../catch/case.ts';
 import { checkoutsIn } from '../grade/hand-ins/checkouts.ts';
 import { Day, type Decided } from './day/day.ts';
 import { moveDay } from './day/moves.ts';
+import { resumeDay } from './day/resume.ts';
 import { planDay } from './plan/timetable.ts';
 import { kataFiles } from './kata-files.ts';
 import { Member } from './member.ts';
@@ -198,6 +199,27 @@ test('after a crash, the clock and the collection go on', async () => {
     { name: '李雷', taught: [id] },
     { name: 'Jürgen', checkout: expect.stringContaining('p02-jurgen') },
   ]);
+});
+
+test("after a restart, room.csv has earlier exercises' points, also of somebody who isn't back", async () => {
+  const day = newDay();
+  const first = await serveRoom({ ...place, day });
+  await post(first.room, { ...good, name: 'Ada', points: 100 });
+  await post(first.room, { ...good, key: 'cd'.repeat(16), name: 'Bob', points: 46 });
+  first.close();
+  const decided = JSON.parse(JSON.stringify(day.decided)) as Decided;
+  const { room, desk, close } = await serveRoom({
+    ...place,
+    day: newDay(resumeDay(plan, { date: '', decided }, 0)),
+    folder: join(folder, 'points'),
+  });
+  onTestFinished(close);
+  await post(room, { ...good, name: 'Ada', exercise: findExercise('01').id, points: 20 });
+  await post(`${desk}/collect`, {});
+  await post(`${room}/files`, { key, files: {} });
+  expect(readFileSync(join(folder, 'points', STAMP, 'room.csv'), 'utf8')).toMatch(
+    /"Ada","p01-ada",100,20,.*\s+"Bob","",46,/,
+  );
 });
 
 test('beginning again locks the former class out, and leaves its collection as it was', async () => {

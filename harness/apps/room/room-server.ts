@@ -78,7 +78,10 @@ export async function serveRoom({
   const others = exercises().filter(({ id }) => !modules.some((each) => each.id === id));
   const newClass = ({ word, secret }: RoomSecrets) => {
     const names = new Names(day.decided.names, (all) => day.decide({ names: all }));
-    const room = new Room([...modules, ...others], day, names);
+    const room = new Room([...modules, ...others], day, names, {
+      stored: day.decided.progress,
+      store: (progress) => day.decide({ progress }),
+    });
     const [collector, contests] = [new Collector(day, room, folder), new Contests(day, room)];
     return { word, secret, room, collector, contests };
   };

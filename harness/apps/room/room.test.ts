@@ -5,6 +5,7 @@ import { exercises, findExercise } from '../../workspace/exercises/catalog.ts';
 import { guaranteeTable } from '../../workspace/exercises/guarantee-table.ts';
 import { knownFailures } from '../../workspace/exercises/known-failures.ts';
 import { knownMistakes } from '../../workspace/exercises/known-mistakes.ts';
+import { isProgress, type Progress } from './progress.ts';
 import { Room } from './room.ts';
 import { shareOfGreen } from './seat.ts';
 import { stuckTogether } from './stuck-together.ts';
@@ -33,18 +34,29 @@ function report(name: string, green: number, more: Partial<RoomReport> = {}): Ro
 let nowMs: number;
 let breakMs: number;
 let room: Room;
+let file: string;
 beforeEach(() => {
   nowMs = 0;
   breakMs = 0;
-  room = new Room(exercises(), {
+  file = '[]';
+  startRoom();
+});
+
+/** Starts a room with what the last one has stored. */
+function startRoom(): void {
+  const day = {
     now: () => nowMs,
     get workingMs() {
       return nowMs - breakMs;
     },
     exercise: paxos.id,
     taught: [],
+  };
+  room = new Room(exercises(), day, undefined, {
+    stored: (JSON.parse(file) as Progress[]).filter(isProgress),
+    store: (all) => (file = JSON.stringify(all)),
   });
-});
+}
 
 /** Everybody's laptop says every half minute that nothing has changed. */
 function wait(minutes: number): void {
@@ -89,6 +101,43 @@ test('who asked first comes first, until the instructor has been there', () => {
   room.helped('zed');
   wait(1);
   expect(room.seats().map(({ waits }) => waits)).toEqual([60, undefined]);
+});
+
+test('after a restart, people have waited and been stuck for as long as before', () => {
+  const reports = [
+    report('zed', 2, { needsHelp: true }),
+    report('abe', 2, { needsHelp: true }),
+    report('kim', 2, { needsHelp: true }),
+  ];
+  for (const each of reports) {
+    room.take(each);
+    wait(2);
+  }
+  room.helped('kim');
+  const seats = room.seats();
+  startRoom();
+  for (const each of reports.toReversed()) room.take(each);
+  expect(room.seats()).toEqual(seats);
+  expect(seats.map(({ waits }) => waits)).toEqual([360, 240, undefined]);
+});
+
+test('a night without a room makes nobody stuck or missing', () => {
+  room.take(report('ada', 2));
+  wait(3);
+  nowMs += 17 * 60 * MINUTE;
+  startRoom();
+  expect(room.attendance).toEqual([]);
+  room.take(report('ada', 2));
+  expect(room.seats()[0]).toMatchObject({ isStuck: false, at: { seconds: 180 } });
+});
+
+test("the room stores nobody's key or code, and nothing of somebody who has left", () => {
+  room.take(report('ada', 2, { key: 'secret', shown: { code: 'secret', story: 'secret' } }));
+  expect(file).toContain('ada');
+  expect(file).not.toContain('secret');
+  startRoom();
+  room.forget('secret');
+  expect(file).toBe('[]');
 });
 
 test('reading the lesson makes nobody stuck, and costs no points', () => {

@@ -2,14 +2,15 @@
 // is away, and who should get help first. Somebody is stuck if the same guarantee has kept them for some minutes of
 // working time, which is the clock of day.ts that stands still during breaks.
 import { createHash } from 'node:crypto';
-import type { Verdict } from '../../engine/checks/verdict.ts';
 import { stepsNamed } from '../../teaching/marking/mark.ts';
 import type { ClassTally, Seat } from './seat.ts';
 import { compareNames, type RoomReport } from './report.ts';
 import type { Exercise } from '../../workspace/exercises/catalog.ts';
 import { type GuaranteeRow, guaranteeTable } from '../../workspace/exercises/guarantee-table.ts';
 import { focusOf, isRed } from '../../workspace/runner/focus.ts';
-import { Names } from './names.ts';
+import { digestOfKey, Names } from './names.ts';
+import type { Progress, ProgressStore } from './progress.ts';
+import { NIGHT_MS } from './day/morning.ts';
 import type { Day } from './day/day.ts';
 
 /** An exercise with its guarantees. */
@@ -18,45 +19,47 @@ export interface CheckedExercise extends Exercise {
 }
 
 /** Somebody in the room, or a pair at one laptop. */
-export interface Person {
-  readonly name: string;
+export interface Person extends Progress {
   readonly report: RoomReport;
-  /** When their last report arrived, in ms of wall-clock time. */
-  readonly seenAt: number;
-  /** When their last report arrived, in working time. The times below are in working time, too. */
-  readonly workedAt: number;
-  /** The guarantee that their screen shows as failing or to do, and since when. Undefined if all hold. */
-  readonly at:
-    | { readonly id: string; readonly verdict: Verdict; readonly since: number }
-    | undefined;
-  /** When they asked for help, if they're still waiting for it. */
-  readonly askedAt: number | undefined;
-  /** The instructor has been there, but their laptop still asks for help. */
-  readonly isHelped?: boolean;
-  /** The points that their own laptop counted, by exercise. */
-  readonly points: Readonly<Record<string, number>>;
 }
 
 type RoomDay = Pick<Day, 'now' | 'workingMs' | 'exercise' | 'taught'>;
 
-/** Everybody who's in the room. Only their names outlast the command, because their laptops report the rest again. */
+/** Everybody who's in the room. Their names and progress outlast the command, and their laptops report the rest again. */
 export class Room {
   /** The exercises that people may report on, by id. */
   readonly tasks: ReadonlyMap<string, CheckedExercise>;
   readonly #people = new Map<string, Person>();
   readonly day: RoomDay;
   readonly #names: Names;
+  readonly #disk: ProgressStore;
+  /** The people of the last room who haven't reported to this one yet, by their digests. */
+  readonly #expected: Map<string, Progress>;
+  #storedAt = -Infinity;
 
-  constructor(exercises: readonly Exercise[], day: RoomDay, names = new Names()) {
+  constructor(
+    exercises: readonly Exercise[],
+    day: RoomDay,
+    names = new Names(),
+    disk: ProgressStore = { store() {} },
+  ) {
     this.tasks = new Map(
       exercises.map((each) => [each.id, { ...each, guarantees: guaranteeTable(each) }]),
     );
     this.day = day;
     this.#names = names;
+    this.#disk = disk;
+    this.#expected = new Map(disk.stored?.map((each) => [each.who, each]));
   }
 
   get people(): readonly Person[] {
     return [...this.#people.values()];
+  }
+
+  /** Everybody in the room, and those who were here earlier today but haven't been back since a restart. */
+  get attendance(): readonly Progress[] {
+    const isOfToday = ({ seenAt }: Progress) => this.day.now() - seenAt < NIGHT_MS;
+    return [...this.people, ...[...this.#expected.values()].filter(isOfToday)];
   }
 
   person(key: string): Person | undefined {
@@ -64,8 +67,9 @@ export class Room {
   }
 
   forget(key: string): void {
-    this.#people.delete(key);
+    const wasKnown = this.#people.delete(key) || this.#expected.delete(digestOfKey(key));
     this.#names.release(key);
+    if (wasKnown) this.#store();
   }
 
   /** Lowers somebody's hand, and gives them time before they count as stuck again. */
@@ -75,36 +79,46 @@ export class Room {
     const at = person.at && { ...person.at, since: this.day.workingMs };
     const isHelped = person.report.needsHelp;
     this.#people.set(person.report.key, { ...person, at, askedAt: undefined, isHelped });
+    this.#store();
   }
 
   /** Records somebody's latest report. @returns false if they're new, and the room is full */
   take(report: RoomReport): boolean {
-    const before = this.#people.get(report.key);
-    if (before === undefined && this.#people.size >= MAX_PEOPLE && !this.#forgetOne()) return false;
+    const known = this.#people.get(report.key);
+    if (known === undefined && this.#people.size >= MAX_PEOPLE && !this.#forgetOne()) return false;
+    const who = digestOfKey(report.key);
+    const before = known ?? this.#expected.get(who);
     const now = this.day.workingMs;
     // The time for which a laptop was away, or showed something other than the code, doesn't count as being stuck.
-    const wasPaused = before !== undefined && (this.#isAway(before) || !isWriting(before.report));
+    const wasPaused = before !== undefined && (this.#isAway(before) || !before.isWriting);
     const gap = wasPaused ? now - before.workedAt : 0;
     const task = this.tasks.get(report.exercise ?? '');
     const focus = focusOf(reportedVerdicts(task, report));
     const isSame =
       before !== undefined &&
-      before.report.exercise === report.exercise &&
+      before.exercise === report.exercise &&
       before.at?.id === focus?.id &&
       // Somebody who has just written a step isn't stuck at it yet.
       (before.at?.verdict === 'to do') === (focus?.verdict === 'to do');
     const since = isSame && before.at !== undefined ? Math.min(now, before.at.since + gap) : now;
     const isHelped = report.needsHelp && before?.isHelped === true;
-    this.#people.set(report.key, {
-      name: before?.report.name === report.name ? before.name : this.#names.give(report),
+    const person: Person = {
+      who,
+      name: known?.report.name === report.name ? known.name : this.#names.give(report),
       report,
+      exercise: report.exercise,
+      isWriting: (report.stage ?? 'build') === 'build',
       seenAt: this.day.now(),
       workedAt: now,
       at: focus && { id: focus.id, verdict: focus.verdict, since },
       askedAt: report.needsHelp && !isHelped ? (before?.askedAt ?? now) : undefined,
       isHelped,
       points: { ...before?.points, ...(task && countPoints(task, report)) },
-    });
+    };
+    this.#people.set(report.key, person);
+    this.#expected.delete(who);
+    const isNews = before === undefined || describeNews(before) !== describeNews(person);
+    if (isNews || person.seenAt - this.#storedAt >= STORE_EVERY_MS) this.#store();
     return true;
   }
 
@@ -127,7 +141,7 @@ export class Room {
   /** The people who are working on a guarantee that fails. */
   failingAt(task: CheckedExercise, guarantee: string): readonly Person[] {
     return this.#present(task.id).filter(
-      ({ at, report }) => at?.id === guarantee && isRed(at) && isWriting(report),
+      ({ at, isWriting }) => at?.id === guarantee && isRed(at) && isWriting,
     );
   }
 
@@ -181,13 +195,20 @@ export class Room {
     );
   }
 
-  #isAway({ seenAt }: Person): boolean {
+  /** Reports are left out, because they have people's keys and code. */
+  #store(): void {
+    const present = this.people.map(({ report: _, ...progress }) => progress);
+    this.#disk.store([...this.#expected.values(), ...present].slice(-MAX_PEOPLE));
+    this.#storedAt = this.day.now();
+  }
+
+  #isAway({ seenAt }: Progress): boolean {
     return this.day.now() - seenAt > AWAY_MS;
   }
 
   /** A step that's still to do gets more time than a failure, because people first have to read the lesson and think. */
-  #isStuck({ at, report }: Person): boolean {
-    if (at === undefined || !isWriting(report)) return false;
+  #isStuck({ at, isWriting }: Person): boolean {
+    if (at === undefined || !isWriting) return false;
     const timeout = at.verdict === 'to do' ? THINKING_TIMEOUT_MS : RED_TIMEOUT_MS;
     return this.day.workingMs - at.since >= timeout;
   }
@@ -215,8 +236,9 @@ export function codeVersionOf({ shown }: RoomReport): string | undefined {
   return shown && createHash('sha256').update(shown.code).update(shown.story).digest('base64url');
 }
 
-function isWriting({ stage = 'build' }: RoomReport): boolean {
-  return stage === 'build';
+/** The part of somebody's progress that's stored as soon as it changes. */
+function describeNews({ points, askedAt, isHelped, at }: Progress): string {
+  return JSON.stringify([points, askedAt, isHelped, at?.id]);
 }
 
 /** A report's points under its exercise's id, or nothing if no test has run. Older releases only send verdicts. */
@@ -230,6 +252,8 @@ function countPoints(task: CheckedExercise, { verdicts, points }: RoomReport): P
 export const MAX_PEOPLE = 500;
 /** The projector counts no fewer stuck people than this, because the class could guess who they are. */
 const ANONYMOUS_GROUP = 3;
+/** Every report moves somebody's times on, and a full room gets fifty a second, so those are only stored this often. */
+const STORE_EVERY_MS = 10_000;
 /** After this much silence, a person counts as away. Browsers only let a background page report once a minute. */
 const AWAY_MS = 90_000;
 /** How long somebody may spend on a failing guarantee, or on one that's still to do, before they count as stuck. */

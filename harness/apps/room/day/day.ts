@@ -3,6 +3,7 @@
 import type { GivenName } from '../names.ts';
 import type { Projected } from '../overview.ts';
 import type { DayPlan, DayStop } from '../plan/stop.ts';
+import type { Progress } from '../progress.ts';
 import type { Caught } from '../report.ts';
 import { type DayMove, moveDay } from './moves.ts';
 import {
@@ -23,9 +24,12 @@ import { isOvernight, nextMorning } from './morning.ts';
 export interface Decided {
   readonly agenda?: string | undefined;
   readonly position: DayPosition;
+  /** Whether only the instructor's own laptop could get in since the day began. Releases up to 0.14.0 don't store it. */
+  readonly isRehearsal?: boolean | undefined;
   /** The folder in which attempts are collected, once the instructor has asked for them. */
   readonly collectsIn?: string | undefined;
   readonly names?: readonly GivenName[] | undefined;
+  readonly progress?: readonly Progress[] | undefined;
   readonly bestRuns?: readonly BestRun[] | undefined;
 }
 

@@ -61,4 +61,4 @@ export function placeToContinue(plan: DayPlan, visit: StopVisit): StopVisit | un
   return visit.origin && placeToContinue(plan, visit.origin);
 }
 
-const NIGHT_MS = 5 * 60 * MS_PER_MINUTE;
+export const NIGHT_MS = 5 * 60 * MS_PER_MINUTE;

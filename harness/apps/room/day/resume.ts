@@ -2,6 +2,7 @@
 import { tryToGet } from '../../../workspace/system/try-to-get.ts';
 import type { DayPlan, DayStop } from '../plan/stop.ts';
 import { isGivenName } from '../names.ts';
+import { isProgress } from '../progress.ts';
 import type { Decided } from './day.ts';
 import { atArrival, isOvernight, placeToContinue } from './morning.ts';
 import { moveDay } from './moves.ts';
@@ -56,8 +57,10 @@ export function resumeDay(
     agenda: plan.agenda,
     position,
     collectsIn: isOvernight(decided.position, now) ? undefined : decided.collectsIn,
-    // These two can be missing, so a damaged one needn't cost the day.
+    isRehearsal: decided.isRehearsal,
+    // These lists can be missing, so a damaged one needn't cost the day.
     names: tryToGet(() => decided.names?.filter(isGivenName)),
+    progress: tryToGet(() => decided.progress?.filter(isProgress)),
     bestRuns: tryToGet(() => decided.bestRuns?.filter((each) => each instanceof Object)),
   };
 }
