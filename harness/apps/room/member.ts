@@ -29,7 +29,7 @@ export interface Wishes {
   readonly showsCode: boolean;
 }
 
-const NO_WISHES: Wishes = { needsHelp: false, showsCode: false };
+export const NO_WISHES: Wishes = { needsHelp: false, showsCode: false };
 
 /** An attendee's client, in the browser or in `npm start`. It sends the room their reports. */
 export class Member {
@@ -38,7 +38,7 @@ export class Member {
   readonly #ended = new AbortController();
   #attempt: LatestRun | undefined;
   #stage: Stage | undefined;
-  #wishes = NO_WISHES;
+  readonly #kept: { wishes: Wishes };
   #heardWishes = NO_WISHES;
   #timer: ReturnType<typeof setTimeout> | undefined;
   #isSending = false;
@@ -46,9 +46,16 @@ export class Member {
   /** Whether something has changed since the last report. */
   #hasNews = false;
 
-  /** `heard` gets every answer, and undefined if there was none. */
-  constructor(joined: Joined, heard: (answer: RoomAnswer | undefined) => void) {
-    [this.#joined, this.#heard] = [joined, heard];
+  /**
+   * @param heard Gets every answer, and undefined if there was none
+   * @param kept Where the wishes are kept. Clients with the same key have to share it, or they'd contradict each other.
+   */
+  constructor(
+    joined: Joined,
+    heard: (answer: RoomAnswer | undefined) => void,
+    kept = { wishes: NO_WISHES },
+  ) {
+    [this.#joined, this.#heard, this.#kept] = [joined, heard, kept];
   }
 
   get name(): string {
@@ -56,7 +63,7 @@ export class Member {
   }
 
   get wishes(): Wishes {
-    return this.#wishes;
+    return this.#kept.wishes;
   }
 
   /** The wishes in the last report that the room has accepted. */
@@ -82,7 +89,7 @@ export class Member {
   }
 
   toggle(wish: keyof Wishes): void {
-    this.#wishes = { ...this.#wishes, [wish]: !this.#wishes[wish] };
+    this.#kept.wishes = { ...this.wishes, [wish]: !this.wishes[wish] };
     this.reportSoon();
   }
 
@@ -134,7 +141,7 @@ export class Member {
   async #send(): Promise<void> {
     [this.#isSending, this.#hasNews] = [true, false];
     const { signal } = this.#ended;
-    const sentWishes = this.#wishes;
+    const sentWishes = this.wishes;
     const reply = await post(this.#joined.address, this.#report(), signal, REFUSALS);
     this.#isAddressGone = reply === GONE;
     const answer = this.#isAddressGone ? undefined : (reply as RoomAnswer | undefined);
@@ -142,7 +149,7 @@ export class Member {
     if (signal.aborted) return;
     if (answer?.isFull) this.#heardWishes = NO_WISHES;
     else if (answer) this.#heardWishes = sentWishes;
-    if (answer?.isHelped && this.#wishes.needsHelp) this.toggle('needsHelp');
+    if (answer?.isHelped && this.wishes.needsHelp) this.toggle('needsHelp');
     this.#heard(answer);
     this.#sendIn(this.#hasNews ? SOON_MS : BEAT_MS);
   }
@@ -151,7 +158,7 @@ export class Member {
   #report(): RoomReport {
     const { exercise, verdicts = {}, points, story = '', failure, code = '' } = this.#attempt ?? {};
     const { name, key } = this.#joined;
-    const { needsHelp, showsCode } = this.#wishes;
+    const { needsHelp, showsCode } = this.wishes;
     // Both texts are cut, because the room would refuse a report that's too long.
     const shown =
       showsCode && code !== ''
