@@ -7,6 +7,8 @@ export interface RoomPlayer {
    * the previous one. It rejects with a sentence if there's no such slide.
    */
   show(place: DeckPlace, fragment: number | 'last'): Promise<number>;
+  /** Whether the current slide has a lab, whose controls the other windows follow. */
+  hasLab(): boolean;
   /** Lets the current slide count down, or ends that. Returns whether the slide now shows the clock. */
   countDown(countdown: SlideCountdown | undefined): boolean;
 }

@@ -7,7 +7,7 @@ import { drawCountdown, removeCountdown } from './countdown.ts';
 import { createReveal } from './create-reveal.ts';
 import { decks } from './decks.ts';
 import { createLayoutPlugin } from './layouts.ts';
-import { waitForLabs } from './live-lab.ts';
+import { listLabs, waitForLabs } from './live-lab.ts';
 
 export class SteeredDecks implements RoomPlayer {
   readonly #emptyDeck = element('deck').cloneNode(true);
@@ -29,6 +29,11 @@ export class SteeredDecks implements RoomPlayer {
     // reveal.js takes the index of the last visible fragment.
     reveal.slide(h, v ?? 0, revealed - 1);
     return question === undefined ? count : 0;
+  }
+
+  hasLab(): boolean {
+    const slide = this.#open?.reveal.getCurrentSlide();
+    return listLabs().some((lab) => slide?.contains(lab));
   }
 
   countDown(countdown: SlideCountdown | undefined): boolean {

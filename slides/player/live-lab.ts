@@ -153,7 +153,7 @@ function dropSmallPrint({ picture, ...outcome }: LabOutcome): LabOutcome {
   return { ...outcome, picture: { ...picture, lanes } };
 }
 
-function listLabs(): readonly LiveLab[] {
+export function listLabs(): readonly LiveLab[] {
   return [...document.querySelectorAll<LiveLab>('live-lab, stall-map')];
 }
 

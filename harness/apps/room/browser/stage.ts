@@ -20,7 +20,7 @@ import { isGamePath } from './stage/game-mirror.ts';
 export interface RoomStageOptions {
   /** A preview takes no focus, and only names a page of the kata instead of running it. */
   readonly isPreview: boolean;
-  /** This preview does run a game, in step with the projector's, and the instructor can play it there. */
+  /** This preview does run a game, in step with the projector's, and the instructor can use it or a slide's lab there. */
   readonly mirrorsGames?: boolean;
   /** Gets the keys that are pressed while one of the stage's frames has the focus. */
   readonly onKey?: (event: KeyboardEvent) => void;
@@ -149,7 +149,10 @@ export class RoomStage {
       if (isHidden && document.activeElement === element) element.blur();
       element.inert = isHidden;
     }
-    this.#host.inert = this.#options.isPreview && (visible === undefined || visible === this.#deck);
+    const hasControls = visible === this.#deck ? this.#player?.hasLab() : visible !== undefined;
+    const isInert = this.#options.isPreview && !(this.#options.mirrorsGames && hasControls);
+    if (isInert && document.activeElement === this.#deck.element) this.#deck.element.blur();
+    this.#host.inert = isInert;
     const countdown = visible === this.#deck ? describeCountdown(this.#status) : undefined;
     const isCounting = this.#player?.countDown(countdown) ?? false;
     const card = visible ? undefined : drawCard(this.#shown, this.#status, excuse);

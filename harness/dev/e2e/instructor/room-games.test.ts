@@ -1,5 +1,5 @@
-// A game in the instructor's two windows: both show the same moves, and only a day that begins again loses them.
-import type { BrowserContext, FrameLocator, Page } from 'playwright-core';
+// A room in several windows. The instructor's two show the same game or lab, and an attendee's tabs are one person.
+import type { BrowserContext, FrameLocator, Locator, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { Day } from '../../../apps/room/day/day.ts';
 import { planDay } from '../../../apps/room/plan/timetable.ts';
@@ -8,13 +8,14 @@ import { type RoomServer, serveRoom } from '../../../apps/room/room-server.ts';
 import { HERE } from '../../../workspace/system/localhost.ts';
 import { lacksChromium, shareChromium } from '../pages/chromium.ts';
 
-describe.skipIf(lacksChromium)('a game in a room', () => {
+describe.skipIf(lacksChromium)('a room in several windows', () => {
   const browser = shareChromium();
   const day = new Day(planDay({ agenda: 'one-day' }));
   let room: RoomServer;
   let laptop: BrowserContext;
   let desk: Page;
   let projector: Page;
+  let tabs: readonly Page[];
   beforeAll(async () => {
     room = await serveRoom({ address: HERE, word: 'games', secret: newKey(), ports: [0, 0], day });
     await room.buildPages();
@@ -65,6 +66,63 @@ describe.skipIf(lacksChromium)('a game in a room', () => {
     await expectStatus([projector, desk], 'Hint.');
   });
 
+  test("a slide's lab works on the instructor's page, and leaves the keys to the clicker", async () => {
+    const { id } = day.plan.stops.find((stop) => stop.id.includes('#what-do-n1-and-n2-do'))!;
+    day.move({ kind: 'jump', stop: id });
+    const slideIn = (window: Page) =>
+      window.frameLocator(':is(#shown, #stage) .stage-deck').locator('section.present');
+    await slideIn(projector).getByRole('switch', { checked: false }).waitFor();
+    await slideIn(desk).getByRole('switch').click();
+    await slideIn(projector).getByRole('switch', { checked: true }).waitFor();
+    await desk.keyboard.press('Space');
+    await projector.locator('body[data-stop] #stage[data-fragment="1"]').waitFor();
+  });
+
+  test("an attendee's tabs share their name, their wishes and their place", async () => {
+    const ada = await browser.newContext({ reducedMotion: 'reduce' });
+    const [first, second] = [await ada.newPage(), await ada.newPage()];
+    for (const tab of [first, second]) await tab.goto(room.room);
+    await first.getByRole('textbox').fill('Ada');
+    await button(first, 'Join').click();
+    await second.getByText('In the room as Ada').waitFor();
+    await first.evaluate("void open('/playground.html#00/build', 'kata')");
+    await first.frameLocator('#kata').locator('.cm-content:visible').first().click();
+    await button(first, 'I need help').click();
+    await button(first, 'Show my code').click();
+    await button(second, 'Your instructor sees your code').waitFor();
+    const [report] = await Promise.all([
+      second.waitForRequest((request) => request.postData()?.includes('"shown"') === true),
+      second.dispatchEvent('body', 'online'),
+    ]);
+    expect(report.postDataJSON()).toMatchObject({
+      needsHelp: true,
+      stage: 'build',
+      exercise: '00-majority-quorum',
+      shown: { code: expect.stringContaining('quorum') },
+    });
+    tabs = [first, second];
+  });
+
+  test('after Code was opened with the mouse and closed, Space means Next', async () => {
+    await button(desk, 'Code').click();
+    await button(desk, 'Close Esc').waitFor();
+    await desk.keyboard.press('Escape');
+    await desk.keyboard.press('Space');
+    await desk.locator('#shown[data-fragment="2"]').waitFor();
+    expect(await desk.innerText('#code')).toBe('');
+  });
+
+  test('Helped lowers the hand in each tab, and who leaves in one has left in all', async () => {
+    const [first, second] = tabs as [Page, Page];
+    await button(desk, 'Helped').click();
+    await desk.getByText('No raised hands').waitFor();
+    await second.dispatchEvent('body', 'online');
+    for (const tab of tabs) await button(tab, 'I need help').waitFor();
+    await button(second, 'Leave').click();
+    await button(first, 'Join').waitFor();
+    await first.context().close();
+  });
+
   test('a day that begins again has no moves, and deletes what its rehearsal has stored', async () => {
     const stored = () => desk.evaluate<string>('JSON.stringify(localStorage)');
     expect(await stored()).toContain('/*typed*/');
@@ -79,6 +137,10 @@ describe.skipIf(lacksChromium)('a game in a room', () => {
 
 function gameIn(window: Page): FrameLocator {
   return window.frameLocator('.stage-page:not([inert])');
+}
+
+function button(window: Page, name: string): Locator {
+  return window.getByRole('button', { name, exact: true });
 }
 
 function press(window: Page, name: string): Promise<void> {

@@ -7,8 +7,8 @@ import { renderCodeNotice, renderCodeReview } from './review.ts';
 
 interface Visit {
   readonly name: string;
-  /** The button that opened the code, which gets the focus back. */
-  readonly opener: HTMLElement;
+  /** The button that gets the focus back. There's none after a click with the mouse, so that Space means Next again. */
+  readonly opener: HTMLElement | undefined;
   review: CodeReview | { readonly kind: 'pending' | 'lost' };
 }
 
@@ -24,7 +24,7 @@ export class SeatVisits {
       // The second half of a double click could hit the person who has moved up in the list.
       if (button === null || event.detail > 1) return;
       const { code, helped, close } = button.dataset;
-      if (code !== undefined) void this.#open(code, button);
+      if (code !== undefined) void this.#open(code, event.detail === 0 ? button : undefined);
       if (helped !== undefined) void post('helped', helped);
       if (helped !== undefined || close !== undefined) this.close();
     });
@@ -42,7 +42,7 @@ export class SeatVisits {
     const { opener } = this.#visit;
     this.#visit = undefined;
     this.#redraw();
-    opener.focus();
+    opener?.focus();
   }
 
   /** The code that's open, if any. It disappears as soon as its author stops showing it. */
@@ -59,10 +59,10 @@ export class SeatVisits {
     );
   }
 
-  async #open(name: string, button: HTMLElement): Promise<void> {
+  async #open(name: string, button: HTMLElement | undefined): Promise<void> {
     const visit: Visit = {
       name,
-      opener: this.#visit?.opener ?? button,
+      opener: this.#visit ? this.#visit.opener : button,
       review: { kind: 'pending' },
     };
     this.#visit = visit;
