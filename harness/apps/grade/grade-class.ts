@@ -19,7 +19,7 @@ import { checkedPrivatePoints } from './judging/private-grades.ts';
 import { checkSeed } from './judging/seed.ts';
 import { applyCorrections, deductPenalties, warnOfMissedCap } from './marks/corrections.ts';
 import type { Comparison, Correction, DoubtedDecision, FoundClass } from './marks/decisions.ts';
-import { countQuizzes, uncountQuizzes } from './marks/scores.ts';
+import { codePointsOf, countQuizzes, uncountQuizzes } from './marks/scores.ts';
 import { type Results, selectPart } from './parts.ts';
 import type { ChosenCandidates, QuestionSubject } from './questions/answers.ts';
 import { applyAnswers } from './questions/choices.ts';
@@ -170,8 +170,13 @@ function withDoubts(
     .map(({ question }) => question);
   // What becomes of a decision only matters once it's clear what becomes of the work.
   const missed = [...gone, ...comparison.givenUp.filter(isTheirs)].map(({ id }) => id);
+  const isDispelled = ({ id, unlessTested }: DoubtedDecision) =>
+    person.exercises.some(
+      (it) =>
+        it.id === id && isThere(it) && (it.changed?.from ?? codePointsOf(it)) === unlessTested,
+    );
   const others = doubts.filter(
-    (it) => isTheirs(it) && !(it.isAboutEarlier && missed.includes(it.id)),
+    (it) => isTheirs(it) && !isDispelled(it) && !(it.isAboutEarlier && missed.includes(it.id)),
   );
   const own = [...gone, ...others].map(
     ({ id, text }) => ({ text, exercise: id, isAboutDecisions: true }) as const,

@@ -20,12 +20,14 @@ import { type AssignmentFile, parseAssignment } from './assignment-file.ts';
 import { withComparison } from './changes.ts';
 import { withGroups } from './groups.ts';
 import { type MarksTable, readMarksTable } from './marks-table.ts';
+import { findOtherTables, type OtherTable } from './other-tables.ts';
 import { decisionsIn } from './table-decisions.ts';
 
 export interface OpenAssignment {
   readonly paths: ReturnType<typeof pathsBeside>;
   readonly settings: AssignmentFile;
   readonly table: MarksTable;
+  readonly otherTables: readonly OtherTable[];
   /** It has no outputs yet. */
   readonly job: GradingJob;
 }
@@ -54,6 +56,7 @@ export function openAssignment(typed: string): OpenAssignment {
   const { seed, cap } = settings;
   const only = settings.exercises.map(({ exercise }) => exercise.id);
   const record = readRecord(paths.record);
+  const otherTables = findOtherTables(table);
   const column = roster?.platform === 'Canvas' ? columnsFor(settings, roster)[0] : undefined;
   const compared = { record, table, settings, column, hasList: roster !== undefined };
   const job = {
@@ -61,11 +64,11 @@ export function openAssignment(typed: string): OpenAssignment {
     options: { only, seed, cap },
     roster,
     gradebook: undefined,
-    decisions: withComparison(decisionsIn(table, settings), compared),
+    decisions: withComparison(decisionsIn(table, settings, { record, otherTables }), compared),
     uploads: record.marks,
     ...REMARKS,
   };
-  return { paths, settings, table, job };
+  return { paths, settings, table, otherTables, job };
 }
 
 /** The columns in Canvas that the marks may go to. The whole title has to fit, since `Week 1` is also a part of `Week 10`. */

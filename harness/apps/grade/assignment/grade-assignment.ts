@@ -37,7 +37,10 @@ export async function gradeAssignment(typed: string, given: GradeOptions): Promi
   useSavedVerdicts(assignment);
   return runGradingJob(job, {
     writeTable(graded) {
-      const openRows = updateMarksTable(table, graded, delimiter);
+      const openRows = updateMarksTable(table, graded, delimiter, paths.record);
+      // A copy whose decisions are all in marks.csv may still be the newer one, with a cell that was emptied.
+      for (const { file } of assignment.otherTables)
+        job.say(`${file} is ignored, because only ${table.file} counts.`);
       if (graded.comparison.lastRun) recordLastRun(paths.record, graded.comparison.lastRun);
       // An earlier run's page would otherwise stay for somebody whose hand-in has gone.
       const pages = filesAt(resolve(workingDirectory(), paths.feedback));

@@ -47,10 +47,7 @@ export function readMarksTable(file: string): MarksTable {
   if (!existsSync(resolve(workingDirectory(), file)))
     return { file, delimiter: undefined, head: [MARKS_TITLES], titles: MARKS_TITLES, rows: [] };
   const { rows: all, delimiter } = readSheet(file);
-  const lowered = ({ cells }: SheetRow) => cells.map((cell) => cell.toLowerCase());
-  // Sorting a whole sheet may have moved the header below some rows.
-  const header =
-    all.find((row) => lowered(row).includes('mark') && lowered(row).includes('person')) ?? all[0];
+  const header = findHeader(all) ?? all[0];
   if (header === undefined)
     throw new UserError(
       `${file} is empty, so your decisions may be lost.`,
@@ -69,15 +66,36 @@ export function readMarksTable(file: string): MarksTable {
   return { file, delimiter, head: [...heading, header].map(({ cells }) => cells), titles, rows };
 }
 
+/** Sorting a whole sheet may have moved the header below some rows. */
+export function findHeader(rows: readonly SheetRow[]): SheetRow | undefined {
+  return rows.find((row) => lowered(row).includes('mark') && lowered(row).includes('person'));
+}
+
+function lowered({ cells }: SheetRow): readonly string[] {
+  return cells.map((cell) => cell.toLowerCase());
+}
+
+export function namedCells(
+  cells: readonly string[],
+  titles: readonly string[],
+): Record<MarksTitle, string> {
+  return Object.fromEntries(
+    MARKS_TITLES.map((title) => [title, cells[titles.indexOf(title)] ?? '']),
+  ) as Record<MarksTitle, string>;
+}
+
+/** Such as `85`, `-10%`, `17/20` or `85 pts`. */
+export function isNumber(cell: string): boolean {
+  return /^[-+−–]? ?[.,]?\d[\d.,/]*\s*(%|p\w*\.?)?$/i.test(cell);
+}
+
 function parseRow(
   row: SheetRow,
   titles: readonly string[],
   wrong: (why: string) => Error,
 ): MarksRow {
   const { cells } = row;
-  const named = Object.fromEntries(
-    MARKS_TITLES.map((title) => [title, cells[titles.indexOf(title)] ?? '']),
-  ) as Record<MarksTitle, string>;
+  const named = namedCells(cells, titles);
   // A colleague's rows may come with their header.
   if (cells.join().toLowerCase() === titles.join())
     return { ...row, ...named, key: '', isFilled: false };
@@ -92,7 +110,7 @@ function parseRow(
     ([at, cell]) => cell && !MARKS_TITLES.some((title) => title === titles[at]),
   );
   for (const [at, cell] of notes)
-    if (/^[-+−–]? ?[.,]?\d[\d.,/]*\s*(%|p\w*\.?)?$/i.test(cell))
+    if (isNumber(cell))
       throw wrong(
         `the number ${cell} under '${titles[at] ?? ''}' wouldn't count, because only 'mark', 'penalty' and 'score' do`,
       );

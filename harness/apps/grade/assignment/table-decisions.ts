@@ -13,9 +13,12 @@ import {
   saysExcused,
 } from '../marks/decisions.ts';
 import { type ChosenCandidate, findChosen } from '../questions/answers.ts';
+import type { GradeRecord } from '../record/uploads.ts';
 import { lineError } from '../sheet.ts';
 import { type AssignmentFile, SCORE_EXAMPLE } from './assignment-file.ts';
 import type { MarksRow, MarksTable, MarksTitle } from './marks-table.ts';
+import { doubtMisplacedNumbers } from './misplaced-numbers.ts';
+import { doubtOtherTable, type OtherTable } from './other-tables.ts';
 import {
   type CurrentVersion,
   filesKeyOf,
@@ -24,7 +27,17 @@ import {
   listCurrentVersions,
 } from './versions.ts';
 
-export function decisionsIn(table: MarksTable, settings: AssignmentFile): Decisions {
+/** What shows that the lecturer has entered a decision where it doesn't count. */
+interface Evidence {
+  readonly record: GradeRecord;
+  readonly otherTables: readonly OtherTable[];
+}
+
+export function decisionsIn(
+  table: MarksTable,
+  settings: AssignmentFile,
+  evidence: Evidence,
+): Decisions {
   const choices = [...groupedBy(table.rows.filter(chosenInRow), filesKeyOf)];
   const answers = new Map(
     choices
@@ -35,7 +48,7 @@ export function decisionsIn(table: MarksTable, settings: AssignmentFile): Decisi
     tables: [table.file],
     keepsQuestions: true,
     answers,
-    read: (found) => decide(table, settings, found),
+    read: (found) => decide(table, settings, evidence, found),
   };
 }
 
@@ -53,10 +66,16 @@ interface DecidedVersion extends CurrentVersion {
   readonly entries: readonly Entry[];
 }
 
-function decide(table: MarksTable, settings: AssignmentFile, found: FoundClass): DecidedMarks {
+function decide(
+  table: MarksTable,
+  settings: AssignmentFile,
+  { record, otherTables }: Evidence,
+  found: FoundClass,
+): DecidedMarks {
   const { file } = table;
   const versions = listCurrentVersions(found);
-  const filled = keyedRows(table, versions).filter(({ isFilled }) => isFilled);
+  const keyed = keyedRows(table, versions);
+  const filled = keyed.filter(({ isFilled }) => isFilled);
   checkOwnerRows(file, filled.filter(isOwnerRow));
   const maximums = new Map(found.counted.map((it) => [it.id, maximumOf(it, found.privatePoints)]));
   const all = versions.map((version): DecidedVersion => {
@@ -80,10 +99,18 @@ function decide(table: MarksTable, settings: AssignmentFile, found: FoundClass):
       ? { checkout: it.person.checkout, id: it.exercise.id, text, isAboutEarlier: text === earlier }
       : [];
   });
+  const misplaced = [
+    ...versions.flatMap((it) => doubtMisplacedNumbers(file, keyed, it, record)),
+    ...otherTables.flatMap((other) => doubtOtherTable(other, file, versions)),
+  ];
   const scores = settings.exercises.flatMap(({ exercise: { id }, scale }) =>
     scale ? { file, scale, exercises: [id], rows: all.map(scoreOf) } : [],
   );
-  return { corrections: all.map((it) => correctionOf(it, groupOf(it))), scores, doubts };
+  return {
+    corrections: all.map((it) => correctionOf(it, groupOf(it))),
+    scores,
+    doubts: [...doubts, ...misplaced],
+  };
 }
 
 /** @throws UserError if a cell can't be read */

@@ -3,18 +3,20 @@
 import { numberOf } from '../../../workspace/exercises/catalog.ts';
 import type { ClassGrades } from '../grade-class.ts';
 import { isThere } from '../judging/grade-checkout.ts';
-import { pointsIn } from '../marks/decisions.ts';
 import { codePointsOf } from '../marks/scores.ts';
 import { copyFiles } from '../questions/copies-to-mend.ts';
 import type { QuestionRow } from '../questions/question-rows.ts';
+import { readRecord, recordShown } from '../record/uploads.ts';
 import { NOT_HANDED_IN } from '../roster/match-roster.ts';
 import { REMARKS } from '../run-job.ts';
 import {
+  type MarksRow,
   type MarksTable,
   type MarksTitle,
   readMarksTable,
   writeMarksTable,
 } from './marks-table.ts';
+import { isSameCell, mayBeTypedOver } from './misplaced-numbers.ts';
 import { BETWEEN_CANDIDATES } from './table-decisions.ts';
 import {
   type CurrentVersion,
@@ -32,11 +34,19 @@ export function updateMarksTable(
   table: MarksTable,
   graded: ClassGrades,
   delimiter: string,
+  recordFile: string,
 ): string {
   const { file, titles } = table;
   const versions = listCurrentVersions(graded.found);
   const current = currentRows(file, versions, graded);
-  const rows = keyedRows(table, versions);
+  const record = readRecord(recordFile);
+  const byKey = new Map(versions.map((it) => [it.key, it]));
+  const isTypedOver = (row: MarksRow) =>
+    mayBeTypedOver(row, byKey.get(row.key), record) &&
+    !isSameCell(row.tests, current.get(row.key)?.tests ?? '');
+  const rows = keyedRows(table, versions).map((row) =>
+    isTypedOver(row) ? { ...row, isFilled: true } : row,
+  );
   const added = new Set(
     [...current.values()].filter(({ key }) => !rows.some((row) => row.key === key)),
   );
@@ -46,7 +56,6 @@ export function updateMarksTable(
       (_, at) => own[titles[at] as MarksTitle] ?? cells[at] ?? '',
     );
   const lastFilled = rows.findLastIndex(({ isFilled }) => isFilled);
-  const remarks: string[] = [];
   const outdated: number[] = [];
 
   const kept = rows.flatMap((row, nth) => {
@@ -55,14 +64,11 @@ export function updateMarksTable(
     if (key === '') return [cells];
     const now = current.get(key);
     if (now) {
-      if (row.tests && !row.mark && pointsIn(row.tests, 100) !== pointsIn(now.tests ?? '', 100))
-        remarks.push(
-          `${file}, line ${row.line}: 'tests' had ${row.tests}, and has ${now.tests} now.`,
-        );
       // A letter needs the candidates that it was chosen from.
       const offer =
         row.mark && !now.candidates ? { candidates: row.candidates, files: row.files } : {};
-      return [withCells({ ...now, ...offer, person, exercise }, cells)];
+      const typed = isTypedOver(row) ? { tests: row.tests } : {};
+      return [withCells({ ...now, ...offer, ...typed, person, exercise }, cells)];
     }
     const next = [...added].find((it) => it.key.split('-')[0] === key.split('-')[0]);
     if (!row.isFilled && next && added.delete(next)) return [withCells(next)];
@@ -76,7 +82,11 @@ export function updateMarksTable(
     ];
   });
   writeMarksTable(table, [...kept, ...[...added].map((own) => withCells(own))], delimiter);
-  if (remarks.length > 0) REMARKS.list([...remarks, "A mark of your own belongs under 'mark'."]);
+  const shown = [...rows, ...current.values()].flatMap(({ key }) => {
+    const tests = current.get(key)?.tests ?? record.shown?.[key];
+    return tests ? [[key, tests] as const] : [];
+  });
+  recordShown(recordFile, Object.fromEntries(shown));
   if (outdated.length > 0)
     REMARKS.say(
       `What's in ${nameLines(outdated, file)} doesn't count, because it's about earlier versions, or about students or exercises that have left.`,

@@ -96,6 +96,8 @@ export interface DoubtedDecision {
   readonly id: string;
   /** Names the lines, and says what to write there. */
   readonly text: string;
+  /** There's no doubt if the tests give these points. */
+  readonly unlessTested?: number | undefined;
   /** Whether it only asks what becomes of a decision about an earlier version. */
   readonly isAboutEarlier?: boolean;
 }

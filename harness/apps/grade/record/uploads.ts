@@ -17,6 +17,8 @@ export interface GradeRecord {
   readonly marks: readonly UploadedMark[];
   /** Only an assignment's folder has this, and not one that 0.14.0 graded last. */
   readonly lastRun?: LastRun | undefined;
+  /** By a row's key, what `grade` last had for its cell `tests` in marks.csv. That shows what was typed over it. */
+  readonly shown?: Readonly<Record<string, string>> | undefined;
 }
 
 export interface UploadedMark {
@@ -90,6 +92,10 @@ export function recordLastRun(file: string, lastRun: LastRun): void {
   writeMemoryFile(file, { ...readRecord(file), lastRun });
 }
 
+export function recordShown(file: string, shown: GradeRecord['shown']): void {
+  writeMemoryFile(file, { ...readRecord(file), shown });
+}
+
 /** A student's other marks stay in the record, because we can't know which upload the instructor imports. */
 export function recordUploads(file: string, marks: readonly UploadedMark[]): void {
   const keyOf = (each: UploadedMark) => `${uploadSubjectOf(each)} ${each.mark}`;
@@ -105,6 +111,7 @@ export function uploadSubjectOf({ output, student, parts }: UploadedMark): strin
 }
 
 const SHAPE: JsonShape = {
+  shown: absentOr((cells) => cells instanceof Object && Object.values(cells).every(isFilledText)),
   lastRun: absentOr(hasShape(LAST_RUN_SHAPE)),
   marks: {
     output: isFilledText,

@@ -82,7 +82,7 @@ export function gradebookFor(
         .filter((it) => it.exercises.some(hasMark) && openQuestions(it).length === 0)
         .map((it) => [it.id, it]),
     );
-    const compared = concerned.flatMap((student) => {
+    const everybody = roster.students.flatMap((student) => {
       const grade = marked.get(student.id);
       if (!grade) return [];
       const mark = scaled(grade, mostOf(student));
@@ -97,6 +97,7 @@ export function gradebookFor(
       const isKept = !isSame && ((old !== '' && !isAsked) || isLocked(student, roster));
       return [{ student, grade, old, mark, now, before, isSame, isKept }];
     });
+    const compared = everybody.filter(({ student }) => concerned.includes(student));
     const locked = compared.filter((it) => !it.isSame && isLocked(it.student, roster));
     const differences = compared.filter((it) => !it.isSame && !locked.includes(it));
     const uploaded = differences.filter((it) => !it.isKept);
@@ -134,7 +135,7 @@ export function gradebookFor(
       );
     if (roster.platform === 'Canvas') {
       const intended = new Map(
-        compared.map((it) => [it.student, it.isKept ? numberIn(it.old) : it.mark]),
+        everybody.map((it) => [it.student, it.isKept ? numberIn(it.old) : it.mark]),
       );
       sentences.push(...warnOfGroupMarks(roster, uploaded, intended));
     }

@@ -1,5 +1,8 @@
 // Where two of the lecturer's sources disagree, `grade` asks, and withholds the marks that depend on the answer.
+import { renameSync, utimesSync } from 'node:fs';
+import { join } from 'node:path';
 import { beforeEach, describe, expect, test, vi } from 'vitest';
+import { remove } from '../../../base/platform/files.js';
 import { CourseFolder } from './course-folder.ts';
 
 vi.mock('../../../workspace/runner/run.ts', () => import('./stubs.ts'));
@@ -152,4 +155,77 @@ test("a total is withheld for namesakes, until Moodle's lists have their address
   };
   expect(await total(false)).toBe('1 withheld withheld 44 withheld withheld');
   expect(await total(true)).toBe('0 40 42 44');
+});
+
+describe('a decision in the wrong place', () => {
+  const path = (file: string) => join(course.home, file);
+  const testsOf = (name: string) => course.read(MARKS).find((row) => row[0] === name)?.[2];
+
+  /** The table with these cells in Ada's row, while marks.csv stays as it is. */
+  function editedCopy(cells: Record<string, string | number>): string[][] {
+    const before = course.read(MARKS);
+    fill('Ada', cells);
+    const copy = course.read(MARKS);
+    course.write(MARKS, before);
+    return copy;
+  }
+
+  beforeEach(async () => {
+    handIn('Ada/', 20);
+    handIn('Bob/', 70);
+    await grade();
+  });
+
+  test.each(['marks (1).csv', 'final.csv'])('is found in %s, whatever its date', async (name) => {
+    course.write(`week/${name}`, editedCopy({ mark: 90 }));
+    utimesSync(path(`week/${name}`), 1, 1);
+    expect(await grade()).toMatchObject(asked(`${name}, line 2 has the mark 90`, 'Bob 70'));
+    fill('Ada', { mark: '90,0', penalty: 5 });
+    expect(await grade()).toMatchObject({
+      ...settled('Ada 85, Bob 70'),
+      said: expect.stringContaining(`${name} is ignored`),
+    });
+  });
+
+  test.each(['marks.numbers', 'marks.xlsx'])(
+    'is suspected in a newer %s, until that has gone',
+    async (name) => {
+      course.write(`week/${name}`, 'PK');
+      utimesSync(path(`week/${name}`), 1, 1);
+      expect(await grade()).toMatchObject(settled('Ada 20, Bob 70'));
+      utimesSync(path(MARKS), 0, 0);
+      for (const _ of ['first run', 'second run'])
+        expect(await grade()).toMatchObject(asked(`${name} may be newer`, ''));
+      renameSync(path(`week/${name}`), path(name));
+      expect(await grade()).toMatchObject(settled('Ada 20, Bob 70'));
+    },
+  );
+
+  test.each(['comment', 'tests'])('stays under %s, and is asked about', async (title) => {
+    fill('Ada', { [title]: 85 });
+    for (const _ of ['first run', 'second run'])
+      expect(await grade()).toMatchObject(asked(`line 2 has 85 under '${title}'`, 'Bob 70'));
+    fill('Ada', { mark: 85 });
+    expect(await grade()).toMatchObject(settled('Ada 85, Bob 70'));
+    expect(course.read(MARKS)[1]?.filter((cell) => cell === '85')).toHaveLength(2);
+  });
+
+  test('over tests outlasts a new version, until its cell is emptied', async () => {
+    fill('Ada', { tests: 85 });
+    handIn('Ada/', 30);
+    expect(await grade()).toMatchObject(asked("line 2 has 85 under 'tests'", 'Bob 70'));
+    course.write(
+      MARKS,
+      course.read(MARKS).map((row) => row.map((cell) => (cell === '85' ? '' : cell))),
+    );
+    expect(await grade()).toMatchObject(settled('Ada 30, Bob 70'));
+  });
+
+  test("over tests is told from grade's own numbers without a record", async () => {
+    fill('Ada', { tests: 85 });
+    fill('Bob', { tests: '70,00' });
+    remove(path('week/results'));
+    expect(await grade()).toMatchObject(asked("line 2 has 85 under 'tests'", 'Bob 70'));
+    expect([testsOf('Ada'), testsOf('Bob')]).toEqual(['85', '70']);
+  });
 });
