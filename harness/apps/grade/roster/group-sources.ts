@@ -1,6 +1,7 @@
 // Up to three sources say which group a hand-in belongs to: its name, the id of the member who sent it, and the class
 // list's own column beside groups.csv. This file compares them, so that match-roster.ts can ask where they disagree.
-import { haveRivalCode, type Work } from '../hand-ins/work.ts';
+import { uploadOn } from '../hand-ins/platforms.ts';
+import { groupedBy, haveRivalCode, type Work } from '../hand-ins/work.ts';
 import { type Owner, RosterIndex } from './roster-index.ts';
 import type { Roster } from './roster.ts';
 
@@ -20,6 +21,19 @@ export class GroupSources {
     this.#roster = roster;
     this.#index = index;
     this.#listIndex = roster.teams && new RosterIndex(roster.teams.list);
+  }
+
+  /** Somebody who has changed groups may have sent files for both under one id. Those are one hand-in for each group. */
+  splitByGroup<Row extends Work>(work: Row): readonly Row[] {
+    const byGroup = groupedBy(
+      work.attempts,
+      ({ way }) => this.#index.groupCalled(uploadOn(way)?.name)?.group ?? '',
+    );
+    if ([...byGroup.keys()].filter(Boolean).length < 2) return [work];
+    return [...byGroup.values()].map((attempts) => {
+      const { way } = attempts[0]!;
+      return { ...work, way, attempts, upload: uploadOn(way) };
+    });
   }
 
   /** A claim for each set of students whom some source gives the hand-in to. Empty if the sources agree. */
@@ -47,7 +61,10 @@ export class GroupSources {
     const handIns = works.flatMap((work) => {
       const group = this.#index.ownersOf(work)[0]?.group;
       const [sender] = this.#listIndex?.ownersOf(work) ?? [];
-      return group ? { work, group, sender: sender?.group ? undefined : sender?.students[0] } : [];
+      if (!group) return [];
+      // A file with the group's name was sent for the group, whichever member's id it has.
+      const isForGroup = sender?.group || this.#index.groupCalled(work.upload?.name);
+      return { work, group, sender: isForGroup ? undefined : sender?.students[0] };
     });
     const personal = handIns.filter(({ sender }) => sender);
     const apart = personal.filter(({ work, group, sender }) =>

@@ -65,7 +65,7 @@ export function matchRoster(
   const isList = ({ way }: EnrolledRow) =>
     resolve(workingDirectory(), joinWay(way)) === resolve(workingDirectory(), roster.file);
   const sources = new GroupSources(roster, index);
-  const works = all.filter((row) => !isList(row));
+  const works = all.filter((row) => !isList(row)).flatMap((row) => sources.splitByGroup(row));
   const handIns = works.flatMap((row) => {
     const claims = sources.rivalClaims(row);
     if (claims.length === 0) return { row, owners: index.ownersOf(row) };

@@ -54,13 +54,17 @@ export class RosterIndex {
   }
 
   groupOf(student: Student | undefined): Owner | undefined {
-    return this.#groups.get(plainSpellingOf(student?.group ?? ''));
+    return this.groupCalled(student?.group);
+  }
+
+  groupCalled(name = ''): Owner | undefined {
+    return this.#groups.get(plainSpellingOf(name));
   }
 
   #findOwners({ way, name, upload, submitter }: Work): readonly Owner[] {
     if (submitter) return this.#studentsLike(submitter).map((it) => ({ students: [it] }));
     // A group's upload has the id of one member, or of the group.
-    const team = upload && this.#groups.get(plainSpellingOf(upload.name));
+    const team = this.groupCalled(upload?.name);
     if (team) return [team];
     const named = uploadOn(way);
     const student = this.#byId.get(named?.id ?? '');

@@ -111,6 +111,33 @@ describe('groups', () => {
     expect(await grade()).toMatchObject(settled('Ada 20, Cy 20'));
   });
 
+  test("aren't doubted when another member resubmits for the group", async () => {
+    handIn('red_101_901_', 100);
+    course.write('week/hand-ins/red_102_902_majority-quorum.ts', 'export const isNew = true;');
+    expect(await grade()).toMatchObject(settled('Ada 100, Bob 100'));
+  });
+
+  test('keep their own files when one person has sent some for each', async () => {
+    handIn('first/red_101_901_', 20);
+    handIn('second/blue_101_902_', 70);
+    expect(await grade()).toMatchObject(asked('blue_101_902_majority-quorum.ts belongs to Cy', ''));
+    fill('blue_101', { mark: 'A' });
+    expect(await grade()).toMatchObject(settled('Ada 20, Bob 20, Cy 70, Di 70'));
+  });
+
+  test('may name somebody who has left, unless that may be a slip for a student without a group', async () => {
+    handIn('red_101_901_', 20);
+    saveGroups('Red', 'Red', 'Blue', 'Blue', 'Blue', 'Red');
+    const run = await grade();
+    expect(run).toMatchObject(settled('Ada 20, Bob 20'));
+    expect(run.said).toContain("Line 6 of week/groups.csv doesn't count");
+    course.write('week/groups.csv', '101,Red\n120,Red');
+    expect(await grade()).toMatchObject({
+      exitCode: 2,
+      said: expect.stringContaining("correct '120', or delete the row"),
+    });
+  });
+
   test('may be left over if their members hand in separately', async () => {
     handIn('ada_101_901_', 100);
     course.write('week/hand-ins/bob_102_902_majority-quorum.ts', 'export const isMine = true;');
