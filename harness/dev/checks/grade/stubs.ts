@@ -20,3 +20,22 @@ export const writeQuiz = vi.fn(async (_job: unknown, sitting: unknown) => ({
   sitting,
   isComplete: true,
 }));
+
+/** Where the course file is, and what a private guarantee of exercise 00 is worth. With 0 points, there's none. */
+export const lecturersCheckout = { root: undefined as string | undefined, privatePoints: 0 };
+export const privateGuarantees = async ({ id }: Exercise) => {
+  const points = id.startsWith('00') ? lecturersCheckout.privatePoints : 0;
+  return points > 0 ? [{ id: 'private', points }] : [];
+};
+export const checkedPrivatePoints = async (exercises: readonly Exercise[]) =>
+  new Map(
+    exercises.flatMap(({ id }) =>
+      id.startsWith('00') ? [[id, lecturersCheckout.privatePoints] as const] : [],
+    ),
+  );
+export const privateOutcomes = async (result: { exercise: Exercise; points: number }) =>
+  (await privateGuarantees(result.exercise)).map(({ id, points: of }) =>
+    result.points === 100
+      ? { id, verdict: 'holds', points: of, of, story: '' }
+      : { id, verdict: 'violated', points: 0, of, story: '' },
+  );
