@@ -23,6 +23,8 @@ export interface ComparedFolder {
   readonly settings: AssignmentFile;
   /** Undefined without Canvas's gradebook. */
   readonly column: string | undefined;
+  /** Undefined without Moodle's worksheet. */
+  readonly participants: readonly string[] | undefined;
   readonly hasList: boolean;
 }
 
@@ -159,7 +161,7 @@ function judgedVersions({ found, grades, checkouts }: JudgedClass): readonly Jud
 }
 
 function describeRun(
-  { settings, column }: ComparedFolder,
+  { settings, column, participants }: ComparedFolder,
   { grades: [first], cap = 100 }: JudgedClass,
   versions: readonly JudgedVersion[],
 ): LastRun {
@@ -168,7 +170,7 @@ function describeRun(
     return { id, of, weight, scale: scale && `${scale.weight}% for a score of ${scale.of}` };
   });
   const works = versions.flatMap(({ work }) => work ?? []);
-  return { exercises, cap, column, works, accepted: [] };
+  return { exercises, cap, column, participants, works, accepted: [] };
 }
 
 function compareRules(last: LastRun, now: LastRun): readonly string[] {
@@ -183,6 +185,7 @@ function compareRules(last: LastRun, now: LastRun): readonly string[] {
     ...(isSameColumn(last.column, now.column)
       ? []
       : change('the column', `'${last.column}'`, `'${now.column}'`)),
+    ...(isOtherWorksheet(last, now) ? ["list.csv has become another assignment's worksheet"] : []),
     ...change('the cap', capIn(last), capIn(now)),
     ...now.exercises.flatMap((rules) => {
       const old = last.exercises.find(({ id }) => id === rules.id);
@@ -217,6 +220,10 @@ function isSameColumn(one: string | undefined, other: string | undefined): boole
   const [id, otherId] = [one, other].map((title) => ASSIGNMENT_ID.exec(title)?.[0]);
   if (id && otherId) return id === otherId;
   return one.replace(ASSIGNMENT_ID, '') === other.replace(ASSIGNMENT_ID, '');
+}
+
+function isOtherWorksheet({ participants: before }: LastRun, { participants }: LastRun): boolean {
+  return Boolean(before?.length) && participants?.some((id) => before?.includes(id)) === false;
 }
 
 /** A record of 0.14.0 only has marks, whose parts tell all but the cap and the column. */

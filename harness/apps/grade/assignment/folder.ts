@@ -58,7 +58,9 @@ export function openAssignment(typed: string): OpenAssignment {
   const record = readRecord(paths.record);
   const otherTables = findOtherTables(table);
   const column = roster?.platform === 'Canvas' ? columnsFor(settings, roster)[0] : undefined;
-  const compared = { record, table, settings, column, hasList: roster !== undefined };
+  const participants =
+    roster?.platform === 'Moodle' ? roster.students.flatMap(({ id }) => id || []) : undefined;
+  const compared = { record, table, settings, column, participants, hasList: roster !== undefined };
   const job = {
     typed: [paths.handIns],
     options: { only, seed, cap },

@@ -7,6 +7,8 @@ export interface LastRun {
   readonly cap?: number | undefined;
   /** The title of the column in Canvas, with its id once Canvas has given it one. */
   readonly column?: string | undefined;
+  /** The ids in Moodle's worksheet, which gives a student another one in each assignment. */
+  readonly participants?: readonly string[] | undefined;
   /** Work stays here after it has gone, because its answer in marks.csv is about that. */
   readonly works: readonly RecordedWork[];
   /** The keys of the questions about a change that the lecturer has accepted. */
@@ -43,6 +45,7 @@ export const LAST_RUN_SHAPE: JsonShape = {
   },
   cap: absentOr(Number.isFinite),
   column: absentOr(isFilledText),
+  participants: absentOr((ids) => Array.isArray(ids) && ids.every(isFilledText)),
   works: {
     student: isFilledText,
     id: isFilledText,

@@ -179,6 +179,7 @@ export class ChangingCourse {
     const hasChanged = (rule: keyof MarkingRules) =>
       shown !== undefined && `${shown.rules[rule]}` !== `${paperwork.rules[rule]}`;
     const handIns = [...paperwork.handIns];
+    const downloaded = [...assignment.downloaded];
     const holds: Record<Circumstance, boolean> = {
       exercises: hasChanged('exercises'),
       column: hasChanged('column'),
@@ -192,9 +193,11 @@ export class ChangingCourse {
       'ownerless file': handIns.some(({ sender }) => !enrolled.has(sender)),
       'stale groups': CLASS.some((it) => paperwork.teams?.[it] !== teams?.[it]),
       'former member': handIns.some(({ sender, owner }) => this.ownerOf(sender) !== owner),
-      'two senders': handIns.some((one) =>
-        handIns.some(({ owner, sender }) => owner === one.owner && sender !== one.sender),
-      ),
+      'two senders':
+        !this.isMoodle &&
+        downloaded.some((one) =>
+          downloaded.some(({ owner, sender }) => owner === one.owner && sender !== one.sender),
+        ),
       'copied folder': paperwork.isCopy,
       'undecided version': hasWorkThat((...work) => this.#isUndecided(...work)),
     };

@@ -138,6 +138,17 @@ describe('groups', () => {
     });
   });
 
+  test("wait for an answer in a folder that was copied for another of Moodle's assignments", async () => {
+    exportMoodle();
+    course.write('week/groups.csv', 'Ada,Red\nBob,Red');
+    handIn('Ada/', 20);
+    await grade();
+    const [titles = [], ...rows] = course.read('week/list.csv');
+    course.write('week/list.csv', [titles, ...rows.map((row) => row.with(0, `2${row[0]}`))]);
+    await grade();
+    expect(await grade()).toMatchObject(asked("another assignment's worksheet", ''));
+  });
+
   test('may be left over if their members hand in separately', async () => {
     handIn('ada_101_901_', 100);
     course.write('week/hand-ins/bob_102_902_majority-quorum.ts', 'export const isMine = true;');
