@@ -1,4 +1,5 @@
 // The steps that can happen in a changing course, and what has to hold for each run of `grade` in it.
+import { isDeepStrictEqual } from 'node:util';
 import fc from 'fast-check';
 import { expect } from 'vitest';
 import type { ChangingCourseDesk } from './changing-course-desk.ts';
@@ -123,7 +124,11 @@ function download(course: ChangingCourse, keeps: boolean): void {
 function changeRule(change: Partial<MarkingRules>, isMeant: boolean): Step {
   return step(
     `set ${JSON.stringify(change)}, ${isMeant ? 'also' : 'but not'} meant for this assignment`,
-    ({ assignment, isMoodle }) => assignment.shown !== undefined && !(isMoodle && change.column),
+    ({ assignment: { shown, meant }, isMoodle }) =>
+      shown !== undefined &&
+      !(isMoodle && change.column) &&
+      // A slip that undoes a change before any run has seen it leaves nothing to notice.
+      (isMeant || isDeepStrictEqual(meant, shown.rules)),
     ({ assignment, paperwork }) => {
       paperwork.rules = { ...paperwork.rules, ...change };
       if (isMeant) assignment.meant = { ...assignment.meant, ...change };
