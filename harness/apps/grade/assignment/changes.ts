@@ -26,6 +26,7 @@ export interface ComparedFolder {
   /** Undefined without Moodle's worksheet. */
   readonly participants: readonly string[] | undefined;
   readonly hasList: boolean;
+  readonly hasGroups: boolean;
 }
 
 /** One student's exercise in this run. Without a hand-in, it has no `work`. */
@@ -100,9 +101,10 @@ function compare(folder: ComparedFolder, { answers }: Decisions, judged: JudgedC
   const open = asked.filter(({ key }) => !answers.has(key));
   const areRulesOpen = aboutRules && open.includes(aboutRules);
 
+  const ifRegrouped = folder.hasGroups ? ', and check groups.csv' : '';
   const doubts = (isCopy ? [] : gone).flatMap((work) => {
     const { checkout } = current.get(subjectOf(work))?.person ?? {};
-    const text = `${numberOf(work)} was handed in before, and has gone. Put the earlier download back beside the new one. Or fill in 'mark' in its row of ${table.file}, with your own mark (the tests gave ${work.tested}), or with A to go on without it.`;
+    const text = `${numberOf(work)} was handed in before, and has gone. Put the earlier download back beside the new one${ifRegrouped}. Or fill in 'mark' in its row of ${table.file}, with your own mark (the tests gave ${work.tested}), or with A to go on without it.`;
     return checkout === undefined ? [] : { checkout, id: work.id, text };
   });
   const givenUp = answered.flatMap(({ covers }) => covers);

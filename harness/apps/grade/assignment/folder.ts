@@ -50,17 +50,19 @@ export function openAssignment(typed: string): OpenAssignment {
       `${paths.handIns} has to be a folder with nothing but the students' files.`,
       'put the download there, and run this again',
     );
-  const list = exists(paths.list) ? readRoster(paths.list) : undefined;
+  const record = readRecord(paths.record);
+  const formerIds = new Set(record.lastRun?.works.map(({ student }) => student));
+  const list = exists(paths.list) ? { ...readRoster(paths.list), formerIds } : undefined;
   const roster = exists(paths.groups) ? withGroups(list, paths.groups) : list;
   const table = readMarksTable(paths.marks);
   const { seed, cap } = settings;
   const only = settings.exercises.map(({ exercise }) => exercise.id);
-  const record = readRecord(paths.record);
   const otherTables = findOtherTables(table);
   const column = roster?.platform === 'Canvas' ? columnsFor(settings, roster)[0] : undefined;
   const participants =
     roster?.platform === 'Moodle' ? roster.students.flatMap(({ id }) => id || []) : undefined;
-  const compared = { record, table, settings, column, participants, hasList: roster !== undefined };
+  const [hasList, hasGroups] = [roster !== undefined, roster?.teams !== undefined];
+  const compared = { record, table, settings, column, participants, hasList, hasGroups };
   const job = {
     typed: [paths.handIns],
     options: { only, seed, cap },

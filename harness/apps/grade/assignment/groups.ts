@@ -19,13 +19,11 @@ export function withGroups(roster: Roster | undefined, file: string): Roster {
   for (const { line, cells } of rowsIn(file)) {
     const [name = '', group = '', ...more] = cells;
     if (roleOf(name) && roleOf(group) === 'group') continue;
+    if (!name || !group || more.some(Boolean))
+      throw lineError(file, line, 'a row needs a student and then their group, as in 101,Red');
     const [student, namesake] = peopleCalled(name, roster.students);
-    if (!name || namesake || !group || more.some(Boolean))
-      throw lineError(
-        file,
-        line,
-        `a row needs one student of ${roster.file} and then their group, as in 101,Red`,
-      );
+    if (namesake)
+      throw lineError(file, line, `'${name}' fits several students, so write the id instead`);
     if (!student) strangers.push({ line, name });
     else if (groups.has(student))
       throw lineError(file, line, `${student.name} is in a group already`);
@@ -38,7 +36,7 @@ export function withGroups(roster: Roster | undefined, file: string): Roster {
       throw lineError(
         file,
         line,
-        `a row needs one student of ${roster.file} and then their group, as in 101,Red, so correct '${name}', or delete the row if they've left`,
+        `its first cell, '${name}', is no student of ${roster.file}, so correct it, or delete the row if they've left`,
       );
     REMARKS.say(
       `Line ${line} of ${file} doesn't count, because '${name}' isn't in ${roster.file}.`,

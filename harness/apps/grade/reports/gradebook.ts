@@ -26,6 +26,7 @@ export type Gradebook = (
   readonly text: string;
   /** What the file has, such as `3 marks for 'Week 1 (55)'`. */
   readonly contents: string;
+  readonly isEmpty: boolean;
   readonly sentences: readonly string[];
   /** Those of the run's marks that the platform has after the import. */
   readonly marks: readonly UploadedMark[];
@@ -139,9 +140,14 @@ export function gradebookFor(
       );
       sentences.push(...warnOfGroupMarks(roster, uploaded, intended));
     }
-    if (differences.some((it) => it.isKept))
+    const keptCount = differences.length - uploaded.length;
+    const forAll =
+      sparesOtherMarks && keptCount > 1 && overwrite !== true
+        ? ' Without an id, it replaces every mark that came from this folder.'
+        : '';
+    if (keptCount > 0)
       sentences.push(
-        "To replace a kept mark, add --overwrite and that student's id. Feedback pages show the new mark either way.",
+        `To replace a kept mark, add --overwrite and that student's id.${forAll} Feedback pages show the new mark either way.`,
       );
     const unmarked = concerned.filter(({ id }) => !marked.has(id));
     if (unmarked.length > 0)
@@ -156,7 +162,7 @@ export function gradebookFor(
     const marks = compared.filter((it) => !it.isKept).map((it) => it.now);
     // To Ruby's CSV parser, a quote after a byte order mark is in the middle of a cell.
     const text = spreadsheet([...head, ...rows]).replace(/^\uFEFF/, '');
-    return { text, contents, sentences, marks };
+    return { text, contents, isEmpty: rows.length === 0, sentences, marks };
   };
 }
 

@@ -61,7 +61,7 @@ export function sourcesIn(
 /** Says what the upload changes and keeps, and then how to go on. */
 function writeUpload(
   { options, roster, say }: GradingJob,
-  { text, contents, sentences }: ReturnType<Gradebook>,
+  { text, contents, isEmpty, sentences }: ReturnType<Gradebook>,
   grades: readonly Graded[],
 ): void {
   if (!options.gradebook) return;
@@ -72,7 +72,10 @@ function writeUpload(
     withheld > 0
       ? ` It withholds ${plural(withheld, 'mark')}, until you settle the open questions below.`
       : '';
-  say(`Import ${options.gradebook} into ${roster?.platform}. It has ${contents}.${caveat}`);
+  const step = isEmpty
+    ? `There's no need to import ${options.gradebook}`
+    : `Import ${options.gradebook} into ${roster?.platform}`;
+  say(`${step}. It has ${contents}.${caveat}`);
 }
 
 /**

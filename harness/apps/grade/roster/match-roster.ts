@@ -6,6 +6,7 @@ import { workingDirectory } from '../../../workspace/exercises/typed-path.ts';
 import type { ChosenCandidates } from '../questions/answers.ts';
 import type { ReturnAddress } from '../feedback/return-address.ts';
 import { type LeftOut, joinWay, type GradingQuestion } from '../hand-ins/left-out.ts';
+import { uploadOn } from '../hand-ins/platforms.ts';
 import { likelyOwners, type OwnerQuestion, ownerQuestion } from '../questions/owners.ts';
 import { GroupSources } from './group-sources.ts';
 import type { Roster, Student } from './roster.ts';
@@ -105,6 +106,10 @@ export function matchRoster(
         own.get(student)?.push({ ...row, group: owners[0]?.group ?? row.group });
       continue;
     }
+    if (owners.length === 0 && roster.formerIds?.has(uploadOn(row.way)?.id ?? '')) {
+      leftOut.note(row.way, `its student is no longer in ${roster.file}`);
+      continue;
+    }
     const subject = `${row.submitter ? `${row.submitter.name} of ` : ''}${joinWay(row.way)}`;
     const text = `${subject} fits ${students.map(called).join(' and ') || `nobody in ${roster.file}`}.`;
     const likely = students[0]
@@ -184,7 +189,10 @@ export function matchRoster(
     );
     const text = `${roster.file} says that ${called(student)} has submitted, but the download has nothing of theirs. Download the submissions again.`;
     if (isMissed) questions.push({ text });
-    return { way: [`${roster.file}:${line}`], attempts: [], name, id, trouble, student, questions };
+    // The table then shows a group's name that was mistyped.
+    const team = roster.teams && student.group ? { group: student.group } : {};
+    const way = [`${roster.file}:${line}`] as const;
+    return { way, attempts: [], name, id, trouble, student, questions, ...team };
   });
   return { rows: [...listed, ...others], ownerQuestions };
 }

@@ -20,6 +20,8 @@ export interface Roster {
    * Otherwise a group may only be a tutorial. `list` is the class list with its own groups.
    */
   readonly teams?: { readonly file: string; readonly list: Roster };
+  /** The ids of the students whose work an earlier run has graded. Whoever is missing in `students` has left the course. */
+  readonly formerIds?: ReadonlySet<string>;
   /** The rows above the header, and those with sums. */
   readonly skipped: readonly SheetRow[];
 }

@@ -246,7 +246,9 @@ test("with groups.csv, one member's hand-in counts for the others", async () => 
   course.write('week/groups.csv', 'name;group\nbk;Red\n103;Red');
   expect(await upload()).toBe('Ada 20, Bob 100, Cy 100');
   course.write('week/groups.csv', 'Bob,Red\nEve,Red');
-  expect((await grade()).said).toContain('groups.csv, line 2: ');
+  expect((await grade()).said).toContain("groups.csv, line 2: its first cell, 'Eve', is no");
+  course.write('week/groups.csv', 'Bob,Red\nCy,Rde');
+  expect((await grade()).said).toContain('Cy (Rde)');
 });
 
 test("--overwrite without ids spares other marks than the folder's, and names Canvas's policies", async () => {

@@ -239,6 +239,15 @@ test('the rows of a student who has left stay, and count again if she returns', 
   expect(await grade()).toEqual(gives('Ada 95, Bob 50'));
 });
 
+test('the hand-in of a student who has left may stay in the download, and goes to nobody else', async () => {
+  const upload = `week/hand-ins/di_68_9001_${findExercise('00').file}`;
+  exportList(['Ada', 'Bob', 'Cy', 'Di']);
+  course.write(upload, 'export const points = 100;');
+  expect((await grade()).upload).toContain('Di 50');
+  exportList();
+  expect(await grade()).toEqual(gives('Ada 90, Bob 50'));
+});
+
 test('with the released options, each sitting only takes the scores that were typed for it', async () => {
   const sit = (folder: string, options: string) => {
     const common = '--only 01 --roster week/list.csv --questions q.csv --gradebook up.csv';
