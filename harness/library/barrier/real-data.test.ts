@@ -150,25 +150,6 @@ test.for(['write', 'end'] as const)(
   },
 );
 
-test("a process may append to a log's stream, whether or not that's open yet", async () => {
-  const stream = fs.createWriteStream(`${real}.log`, { flags: 'a' });
-  for (const line of ['1', '2'])
-    expect(await failureInProcess(() => stream.write(line))).toBe('passed');
-  await new Promise((resolve) => stream.end(resolve));
-  expect(fs.readFileSync(`${real}.log`, 'utf8')).toBe('12');
-});
-
-test('a process may do anything to scratch files', async () => {
-  const result = await failureInProcess(() => {
-    const own = fs.mkdtempSync(join(scratch, 'own-'));
-    fs.cpSync(folder, own, { recursive: true });
-    fs.writeFileSync(join(own, 'orders'), Buffer.from('s'), { flag: 'r+' });
-    fs.renameSync(join(own, 'orders'), join(scratch, 'kept'));
-    fs.rmSync(own, { recursive: true });
-  });
-  expect([result, fs.readFileSync(join(scratch, 'kept'), 'utf8')]).toEqual(['passed', 'sea']);
-});
-
 describe.runIf(isBuiltin('node:sqlite'))('node:sqlite', () => {
   const load = () => createRequire(import.meta.url)('node:sqlite');
   const TABLE = "create table orders (drink); insert into orders values ('tea')";

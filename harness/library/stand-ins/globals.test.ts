@@ -39,15 +39,6 @@ test('all globals and built-in modules look as in plain Node, before, during and
   });
 }, 60_000);
 
-test('a test runner prints and compares promises as usual after fuzz', async () => {
-  const older = Promise.resolve();
-  await runInProcess(() => {});
-  await older;
-  expect({ tail: Promise.resolve() }).toEqual({ tail: Promise.resolve() });
-  expect({ tail: older }).toEqual({ tail: older.then() });
-  expect(Promise.resolve()).toMatchInlineSnapshot(`Promise {}`);
-}, 60_000);
-
 test("vitest's mock of Date neither reaches a process, nor leaves anything behind", async () => {
   onTestFinished(() => void vi.useRealTimers());
   const years = new Set<number>();

@@ -1,8 +1,8 @@
 // Jest may run several test files and its own set-up in one thread. The barrier only concerns the files that simulate.
-import { afterAll, beforeAll, expect, test } from 'vitest';
-import { remove } from '../../../base/platform/files.js';
-import { NAME, projectWithScripts } from './packed-library.ts';
-import type { Folder } from '../setup/small-kata.ts';
+import { join } from 'node:path';
+import { beforeAll, expect, test } from 'vitest';
+import { NAME } from './packed-library.ts';
+import { Folder } from '../setup/small-kata.ts';
 
 /** Each word takes a new connection to the server that the set-up has started. */
 const SEND = `
@@ -62,38 +62,41 @@ const LATER = `
   import { send } from './send.js';
   test('sends from a timer', () => new Promise((resolve) => setTimeout(() => resolve(send('later')))));`;
 
-let project: Folder;
-beforeAll(async () => {
-  project = (await projectWithScripts('jest@30.5.2')).write({
-    'send.js': SEND,
-    'set-up.js': SET_UP,
-    'tear-down.js': TEAR_DOWN,
-    '1.test.js': EARLIER,
-    '2.test.js': SIMULATED,
-    '3.test.js': LATER,
-    '4.test.js': SIMULATED,
-    'order.cjs': `module.exports = class extends require('@jest/test-sequencer').default {
+/** Declares the tests, which get a folder of their own in a project that has installed Jest. */
+export function testBarrierUnderJest(getProject: () => Folder): void {
+  let project: Folder;
+  beforeAll(() => {
+    project = new Folder(join(getProject().root, 'barrier')).write({
+      'package.json': '{ "type": "module" }',
+      'send.js': SEND,
+      'set-up.js': SET_UP,
+      'tear-down.js': TEAR_DOWN,
+      '1.test.js': EARLIER,
+      '2.test.js': SIMULATED,
+      '3.test.js': LATER,
+      '4.test.js': SIMULATED,
+      'order.cjs': `module.exports = class extends require('@jest/test-sequencer').default {
       sort = (files) => files.toSorted((a, b) => a.path.localeCompare(b.path));
     };`,
-    'jest.config.json': JSON.stringify({
-      transform: {},
-      testTimeout: 120_000,
-      testSequencer: './order.cjs',
-      globalSetup: './set-up.js',
-      globalTeardown: './tear-down.js',
-    }),
+      'jest.config.json': JSON.stringify({
+        transform: {},
+        testTimeout: 120_000,
+        testSequencer: './order.cjs',
+        globalSetup: './set-up.js',
+        globalTeardown: './tear-down.js',
+      }),
+    });
   });
-});
-afterAll(() => remove(project.root));
 
-test.for([
-  ['in every file', [`--setupFiles=${NAME}`]],
-  ['only where it is used', []],
-] as const)("with the library %s, all traffic arrives but a process's", ([, options]) => {
-  const jest = ['--experimental-vm-modules', 'node_modules/jest/bin/jest.js'];
-  const args = [...jest, '--runInBand', '--forceExit', ...options];
-  const printed = project.run(process.execPath, args, { NO_COLOR: '1' });
-  expect(printed).toContain('Tests: 4 passed');
-  expect(printed).toContain('heard: earlier,later,loop,own,runner,tear-down .');
-  expect(printed).not.toContain('in the background');
-});
+  test.for([
+    ['in every file', [`--setupFiles=${NAME}`]],
+    ['only where it is used', []],
+  ] as const)("with the library %s, all traffic arrives but a process's", ([, options]) => {
+    const jest = ['--experimental-vm-modules', '../node_modules/jest/bin/jest.js'];
+    const args = [...jest, '--runInBand', '--forceExit', ...options];
+    const printed = project.run(process.execPath, args, { NO_COLOR: '1' });
+    expect(printed).toContain('Tests: 4 passed');
+    expect(printed).toContain('heard: earlier,later,loop,own,runner,tear-down .');
+    expect(printed).not.toContain('in the background');
+  });
+}

@@ -1,0 +1,144 @@
+// Ordinary tests, which the library must not break. Each passes in plain Node, and ../runners.test.ts demands the same
+// with the built library, under vitest, Jest and node:test. To add a row, write a test, and name any new package there.
+import { assertRefused, inProcess } from './with-library.js';
+import assert from 'node:assert/strict';
+import fs from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { inspect } from 'node:util';
+import { dequal } from 'dequal';
+import { expect, fakeTimers, runner, spyOn, test } from './runner.js';
+
+const sleep = (ms) => new Promise((resolve) => setTimeout(resolve, ms));
+const newFolder = () => fs.mkdtempSync(join(tmpdir(), 'test-'));
+
+// ── Fake timers ──────────────────────────────────────────────────────────────────────────────────
+
+function assertFakeTimersWork() {
+  const fired = [];
+  fakeTimers.start();
+  setTimeout(() => fired.push('soon'), 1_000);
+  setTimeout(() => fired.push('later'), 60_000);
+  fakeTimers.advance(1_000);
+  fakeTimers.stop();
+  assert.deepEqual(fired, ['soon']);
+}
+
+// This row comes first, because no run may have happened yet.
+test('fake timers work before the first run', assertFakeTimersWork);
+
+test('fake timers work between two runs', async () => {
+  await inProcess(() => sleep(1));
+  assertFakeTimersWork();
+  assert.equal(await inProcess(() => sleep(1).then(() => 'awake')), 'awake');
+});
+
+if (runner !== 'node:test')
+  test('a run under fake timers is refused', async () => {
+    fakeTimers.start();
+    await assertRefused(
+      inProcess(() => {}),
+      /fuzz has virtual time of its own/,
+    );
+  });
+
+test('a spy on setTimeout sees the timer of a process, which still runs out', async () => {
+  const spy = spyOn(globalThis, 'setTimeout');
+  await inProcess(() => sleep(17));
+  assert.ok(spy.calls.some((call) => (call.arguments ?? call)[1] === 17));
+});
+
+// ── Loggers ──────────────────────────────────────────────────────────────────────────────────────
+
+test("a spy on the console sees a process's line", async () => {
+  const spy = spyOn(console, 'info');
+  await inProcess(() => console.info('ordered tea'));
+  assert.equal(spy.calls.length, 1);
+});
+
+test("a process appends to a log's stream, whether or not that's open yet", async () => {
+  const stream = fs.createWriteStream('orders.log', { flags: 'a' });
+  for (const line of ['1', '2']) await inProcess(() => stream.write(line));
+  await new Promise((resolve) => stream.end(resolve));
+  assert.equal(fs.readFileSync('orders.log', 'utf8'), '12');
+  fs.rmSync('orders.log');
+});
+
+// ── Snapshots ────────────────────────────────────────────────────────────────────────────────────
+
+test('a promise prints as usual after a run', async () => {
+  await inProcess(() => {});
+  if (expect) expect(Promise.resolve()).toMatchInlineSnapshot(`Promise {}`);
+  // node:test tags each promise itself.
+  else assert.doesNotMatch(inspect(Promise.resolve()), /owner|abandoned/);
+});
+
+test('the values that a process has made print as usual', async () => {
+  const made = await inProcess(() => [new Date(0), new Map([['tea', 1]]), new RangeError('full')]);
+  assert.match(inspect(made), /1970-01-01T00:00:00.000Z,\s+Map\(1\) { 'tea' => 1 },\s+RangeError/);
+  if (expect)
+    expect(made).toMatchInlineSnapshot(`
+      [
+        1970-01-01T00:00:00.000Z,
+        Map {
+          "tea" => 1,
+        },
+        [RangeError: full],
+      ]
+    `);
+});
+
+// ── Temporary files ──────────────────────────────────────────────────────────────────────────────
+
+test('a process copies, changes, moves and removes temporary files', async () => {
+  const folder = newFolder();
+  fs.mkdirSync(join(folder, 'fixture'));
+  fs.writeFileSync(join(folder, 'fixture/orders'), 'tea');
+  await inProcess(() => {
+    const own = newFolder();
+    fs.cpSync(join(folder, 'fixture'), own, { recursive: true });
+    fs.writeFileSync(join(own, 'orders'), Buffer.from('s'), { flag: 'r+' });
+    fs.renameSync(join(own, 'orders'), join(folder, 'kept'));
+    fs.rmSync(own, { recursive: true });
+  });
+  assert.equal(fs.readFileSync(join(folder, 'kept'), 'utf8'), 'sea');
+  fs.rmSync(folder, { recursive: true });
+});
+
+test('a test writes and removes files with promises after a run', async () => {
+  await inProcess(() => {});
+  const file = join(newFolder(), 'orders');
+  await fs.promises.writeFile(file, 'tea');
+  assert.equal(await inProcess(() => fs.promises.readFile(file, 'utf8')), 'tea');
+  await fs.promises.rm(join(file, '..'), { recursive: true });
+});
+
+// ── Equality ─────────────────────────────────────────────────────────────────────────────────────
+
+// Jest never finds two promises equal.
+if (runner === 'vitest')
+  test('promises from before and after a run are equal', async () => {
+    const older = Promise.resolve();
+    await inProcess(() => {});
+    await older;
+    expect({ tail: Promise.resolve() }).toEqual({ tail: Promise.resolve() });
+    expect({ tail: older }).toEqual({ tail: older.then() });
+  });
+
+test("a process's values equal the test's own, unless they differ", async () => {
+  const make = (ms) => ({ at: new Date(ms), drinks: new Set(['tea']), bytes: Buffer.from('tea') });
+  const made = await inProcess(() => make(5));
+  assert.deepEqual(made, make(5));
+  assert.notDeepEqual(made, make(6));
+  assert.deepEqual([dequal(made, make(5)), dequal(made, make(6))], [true, false]);
+  expect?.(made).toStrictEqual(make(5));
+  expect?.(made).not.toEqual(make(6));
+  expect?.(made.at).toEqual(expect.any(Date));
+});
+
+test('an error in a process fails the test', async () => {
+  await assert.rejects(
+    inProcess(() => Promise.reject(new Error('wrong drink'))),
+    /wrong drink/,
+  );
+});

@@ -1,0 +1,63 @@
+// The built library under each test runner. One process per runner plays the whole table in ordinary/table.js.
+import { spawnSync } from 'node:child_process';
+import { join } from 'node:path';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { copy, remove } from '../../../base/platform/files.js';
+import { ROOT } from '../../../workspace/system/paths.js';
+import { sampleOf } from '../../checks/sample.ts';
+import { outsideOfVitest } from '../command.ts';
+import type { Folder } from '../setup/small-kata.ts';
+import { testBarrierUnderJest } from './barrier-jest.ts';
+import { NAME, projectWithScripts } from './packed-library.ts';
+
+/** What the table imports. */
+const PACKAGES = ['dequal@2.0.3'];
+
+/** Node's arguments for each runner, in a folder below the project. */
+const RUNNERS: Record<string, (hasLibrary: boolean) => readonly string[]> = {
+  vitest: () => ['../node_modules/vitest/vitest.mjs', 'run', '--testTimeout=120000'],
+  Jest: (hasLibrary) => [
+    '--experimental-vm-modules',
+    '../node_modules/jest/bin/jest.js',
+    '--config={ "transform": {}, "testTimeout": 120000 }',
+    ...(hasLibrary ? [`--setupFiles=${NAME}`] : []),
+  ],
+  'node:test': () => ['table.test.js'],
+};
+
+/** A runner that takes this long will never end. */
+const HANG_MS = 300_000;
+
+let project: Folder;
+beforeAll(async () => {
+  project = await projectWithScripts('jest@30.5.2', ...PACKAGES);
+});
+afterAll(() => remove(project.root));
+
+// Without the library, only the table itself is on trial, so CI leaves that out.
+describe.for(sampleOf(['with-library', 'without-library'], (_, nth) => nth === 0))('%s', (kind) => {
+  test.for(Object.entries(RUNNERS))('ordinary tests pass under %s', ([runner, argumentsFor]) => {
+    const cwd = join(project.root, `${kind}-${runner.replace(':', '-')}`);
+    const source = join(ROOT, 'harness/dev/e2e/library/ordinary');
+    copy(join(project.root, 'package.json'), join(cwd, 'package.json'));
+    copy(join(source, 'table.js'), join(cwd, 'table.test.js'));
+    copy(join(source, 'runner.js'), join(cwd, 'runner.js'));
+    copy(join(source, `${kind}.js`), join(cwd, 'with-library.js'));
+    const { status, stdout, stderr } = spawnSync(
+      process.execPath,
+      argumentsFor(kind === 'with-library'),
+      {
+        cwd,
+        encoding: 'utf8',
+        timeout: HANG_MS,
+        env: { ...outsideOfVitest(), RUNNER: runner, NO_COLOR: '1' },
+      },
+    );
+    expect(status, stdout + stderr).toBe(0);
+    expect(stdout + stderr).toMatch(/Tests:? +\d\d+ passed|pass \d\d/);
+  });
+});
+
+describe('the barrier under Jest', () => {
+  testBarrierUnderJest(() => project);
+});
