@@ -13,7 +13,7 @@ export function upgradeNotice(/** @type {string} */ root) {
   const updates = [...textOf(join(root, '.git/logs/HEAD')).matchAll(UPDATE_IN_REFLOG)];
   const noticedFile = join(root, NOTICED);
   const noticed = textOf(noticedFile);
-  const now = versionIn(textOf(join(root, 'package.json')));
+  const now = versionOf(root);
   if (updates.length === 0 || now === undefined || noticed === now) return [];
   const versionsBefore = updates.map(([, commit]) =>
     versionIn(gitKnows(root, 'show', `${commit}:package.json`) ?? ''),
@@ -23,6 +23,11 @@ export function upgradeNotice(/** @type {string} */ root) {
   writeFileSync(noticedFile, now);
   if (before === undefined) return [];
   return [`You had version ${before}, and now have ${now}. What to check: docs/upgrading.md`];
+}
+
+/** The version of the kata in a checkout, such as `0.15.0`. */
+export function versionOf(/** @type {string} */ root) {
+  return versionIn(textOf(join(root, 'package.json')));
 }
 
 /** A package.json may have conflict markers, so it isn't parsed. */

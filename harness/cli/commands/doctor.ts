@@ -10,6 +10,7 @@ import { exercisesAndOutages } from '../../workspace/exercises/catalog.ts';
 import { troubleWithFile } from '../../workspace/exercises/attempt-file.ts';
 import { distrustOf } from '../../base/git.js';
 import { countPackages, missingPackages, otherInstaller } from '../../base/packages.js';
+import { versionOf } from '../../updater/upgrade-notice.js';
 import { HALFWAY, reasonToUpdate } from '../new-version.ts';
 import { watcherOf } from '../../workspace/system/watch-file.ts';
 import { findChromium } from '../../workspace/system/find-chromium.ts';
@@ -27,7 +28,7 @@ interface Finding {
 
 export const command = new Command()
   .description(
-    'Says what this machine lacks. The exit code is 1 if something is missing that matters.',
+    'Says which version of the kata this is, and what this machine lacks. The exit code is 1 if something is missing that matters.',
   )
   .action(() => {
     setExitCode(doctor() ? 0 : 1);
@@ -37,8 +38,8 @@ export const command = new Command()
 function doctor(): boolean {
   const colour = paint();
   const findings = [
-    [node(), folder(), packages(), installer()],
-    [stateFolder(), git(), version(), files(), watching(), terminal(), chromium()],
+    [version(), node(), folder(), packages(), installer()],
+    [stateFolder(), git(), files(), watching(), terminal(), chromium()],
   ].flat(2);
   const lines = findings.flatMap(({ what, mark, says, next }) =>
     [...wrap(says, 62), ...(next === undefined ? [] : [next])].map((line, i) => {
@@ -83,11 +84,13 @@ function installer(): readonly Finding[] {
   ].map((says) => ({ what: 'npm', mark: '·', says }));
 }
 
-function version(): readonly Finding[] {
+function version(): Finding {
+  const what = 'version';
+  const says = versionOf(ROOT) ?? 'package.json names none';
   const reason = reasonToUpdate();
-  if (reason === undefined) return [];
+  if (reason === undefined) return { what, mark: '✓', says };
   const mark = reason === HALFWAY ? '✗' : '·';
-  return [{ what: 'version', mark, says: `${reason} Next: npm run update` }];
+  return { what, mark, says: `${says}. ${reason} Next: npm run update` };
 }
 
 function files(): readonly Finding[] {

@@ -21,6 +21,12 @@ describe('npm run doctor', () => {
     expect([exitCode, stderr]).toEqual([0, '']);
   });
 
+  test("prints the version in the checkout's package.json", async () => {
+    const manifest = { ...JSON.parse(checkout.read('package.json')), version: '9.8.7' };
+    checkout.writeForTest('package.json', JSON.stringify(manifest, null, 2));
+    expect((await checkout.told('doctor')).said).toContain('✓ version 9.8.7 ✓ Node');
+  });
+
   test("works without git and a browser, and says what they're for", () => {
     const { exitCode, said } = checkout.spawned(['doctor'], { PATH: '/nowhere', Path: '' });
     expect(said).toMatch(/· git not found. You need it for npm run reset/);
