@@ -19,6 +19,7 @@ export const MOVED_PAGES = new Map([
 ]);
 
 const PROTOCOL_PAGE = 'harness/teaching/scripted/protocol/README.md';
+const OLDER_UPGRADES = 'harness/compat/UPGRADING.md';
 
 /** The pages that have left `docs/`, each with the heading under which its text is now. */
 export const MERGED_PAGES = new Map([
@@ -26,10 +27,13 @@ export const MERGED_PAGES = new Map([
   ['docs/library/packages.md', 'docs/library/README.md#packages-that-work'],
   ['docs/protocol.md', `${PROTOCOL_PAGE}#maintaining-checks-that-use-protocol`],
   ['docs/releasing.md', '.github/CONTRIBUTING.md#releasing'],
+  ['docs/system-model.md', 'docs/process.md#the-system-model'],
 ]);
 
 /** The sections that have got another heading or another page. */
 export const MOVED_SECTIONS = new Map([
+  ['README.md#the-core', 'exercises/README.md#the-core'],
+  ['README.md#after-the-core', 'README.md#the-exercises'],
   ...sectionsMoved('.github/CONTRIBUTING.md', 'docs/recipes.md', [
     'add-an-exercise',
     'add-a-project',
@@ -58,6 +62,17 @@ export const MOVED_SECTIONS = new Map([
     'rules-and-marks',
     'what-isnt-a-table',
   ]),
+  ...sectionsMoved('docs/system-model.md', 'docs/process.md', [
+    'safety-and-liveness',
+    'what-a-timeout-tells-you',
+    'the-two-generals',
+    'the-flp-result',
+    'partial-synchrony',
+    'wall-clocks-and-monotonic-clocks',
+    'sources',
+  ]),
+  ['docs/system-model.md#crashes-and-recovery', 'docs/process.md#the-disk-a-crash-and-a-restart'],
+  ['docs/system-model.md#the-network', 'docs/process.md#messages'],
   ['docs/checks.md#writing-checks', 'docs/checks.md#writing-an-exercise'],
   [
     'docs/library/README.md#real-packages',
@@ -88,8 +103,44 @@ export const MOVED_SECTIONS = new Map([
   ['docs/teaching/grading.md#regrade-a-late-submission', 'docs/teaching/grading.md#late-work'],
   ['docs/teaching/grading.md#what-grade-remembers', 'docs/teaching/grading.md#grade-a-class'],
   ['docs/teaching/grading.md#a-class-of-400', 'docs/teaching/grading.md#grade-a-large-class'],
+  ['docs/teaching/room.md#more-to-show', 'WORKSHOP.md#how-to-run-each-module'],
+  ['docs/teaching/room.md#tours', 'docs/reference.md#watch-it-work'],
+  ['docs/teaching/room.md#labs', 'docs/reference.md#labs'],
+  ['docs/teaching/room.md#look-into-a-mistake', 'WORKSHOP.md#look-into-a-mistake'],
+  ['docs/teaching/room.md#soak', 'docs/teaching/four-days.md#soak'],
   ['docs/teaching/room.md#the-printed-notes', 'docs/teaching/room.md#before-the-day'],
-  ['docs/upgrading.md#the-web-page-shows-more-of-your-lesson', 'docs/upgrading.md#authors'],
+  ...sectionsMoved('docs/upgrading.md', OLDER_UPGRADES, [
+    'you-grade-with---questions-or---gradebook',
+    'an-exercise-for-010-has-a-type-error',
+  ]),
+  ...sectionsJoined('docs/upgrading.md', 'docs/upgrading.md#attendees', [
+    'a-green-exercise-has-turned-red',
+  ]),
+  ...sectionsJoined('docs/upgrading.md', 'docs/upgrading.md#instructors', [
+    'the-same-code-gets-a-different-mark',
+  ]),
+  ...sectionsJoined('docs/upgrading.md', 'docs/upgrading.md#authors', [
+    'the-web-page-shows-more-of-your-lesson',
+    'a-link-from-your-lesson-is-dead-on-github',
+    'verify-says-that-a-failure-has-changed',
+    'a-lab-prints-other-tables',
+  ]),
+  ...sectionsJoined('docs/upgrading.md', 'docs/upgrading.md#users-of-the-library', [
+    'a-test-that-passed-now-finds-a-bug',
+  ]),
+  ...sectionsJoined('docs/upgrading.md', `${OLDER_UPGRADES}#0140`, [
+    'the-room-still-has-your-last-class',
+    'a-tour-a-lab-or-a-file-of-known-mistakes-has-gone',
+  ]),
+  ...sectionsJoined('docs/upgrading.md', `${OLDER_UPGRADES}#0130`, [
+    'your-files-steps-dont-match-the-lesson',
+    'a-grading-script-behaves-differently',
+    'the-label-unsafe-has-changed-in-your-exercise',
+    'a-test-fails-although-your-service-is-right',
+  ]),
+  ...sectionsJoined('docs/upgrading.md', `${OLDER_UPGRADES}#0110`, [
+    'your-raft-server-forgets-its-vote-after-a-restart',
+  ]),
 ]);
 
 /** The path of a file since 0.10.0, from the root. Only a moved page gets another. */
@@ -107,4 +158,16 @@ export function currentPath(/** @type {string} */ path) {
  */
 function sectionsMoved(from, to, anchors) {
   return anchors.map((anchor) => [`${from}#${anchor}`, `${to}#${anchor}`]);
+}
+
+/**
+ * Pairs the old links of sections that have lost their headings with the one section that has their text.
+ *
+ * @param {string} from
+ * @param {string} section
+ * @param {readonly string[]} anchors
+ * @returns {[string, string][]}
+ */
+function sectionsJoined(from, section, anchors) {
+  return anchors.map((anchor) => [`${from}#${anchor}`, section]);
 }

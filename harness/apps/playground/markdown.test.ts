@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { findExercise } from '../../workspace/exercises/catalog.ts';
 import { ROOT } from '../../workspace/system/paths.js';
-import { markdownIn } from './markdown.ts';
+import { guidesOf, markdownIn } from './markdown.ts';
 
 const WEB = 'https://example.com/kata';
 
@@ -27,4 +27,13 @@ test("an instructor's lesson shows our picture by its former path, too", () => {
   const show = (file: string) => markdown.parse(`![Two halves](../00-majority-quorum/${file})`);
   expect(show('half-of-four.svg')).toContain('<svg');
   expect(show('half-of-four.svg')).toBe(show('pictures/half-of-four.svg'));
+});
+
+test('the system model opens by its former path, in a lesson and as a stored address', () => {
+  const site = { exercises: [], root: ROOT, repository: '' };
+  const link = '[words](../../docs/system-model.md#the-flp-result)';
+  expect(markdownIn('exercises/90-mine', site).parse(link)).toContain(
+    'href="#docs/process.md" data-guide="the-flp-result"',
+  );
+  expect(guidesOf(site)['docs/system-model.md']).toContain('<h2>The system model</h2>');
 });

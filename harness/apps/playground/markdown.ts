@@ -3,7 +3,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { Marked } from 'marked';
-import { currentPath, MOVED_PAGES } from '../../base/moved-pages.js';
+import { MERGED_PAGES, MOVED_PAGES } from '../../base/moved-pages.js';
 import { escape } from '../../engine/text/escape.ts';
 import type { Exercise } from '../../workspace/exercises/catalog.ts';
 import {
@@ -53,15 +53,17 @@ export function markdownIn(folder: string, site: LinkTargets): Marked {
 export function guidesOf(site: LinkTargets): Readonly<Record<string, string>> {
   const markdown = markdownIn('docs', site);
   const html = (path: string) => String(markdown.parse(readFileSync(join(ROOT, path), 'utf8')));
-  const paths = [...guides(), ...MOVED_PAGES.keys()].filter((path) =>
-    guides().includes(currentPath(path)),
+  return Object.fromEntries(
+    [...guides(), ...MOVED_PAGES.keys(), ...MERGED_PAGES.keys()].flatMap((linked) => {
+      const { path } = findLinkedPlace({ path: linked, hash: '' });
+      return guides().includes(path) ? [[linked, html(path)]] : [];
+    }),
   );
-  return Object.fromEntries(paths.map((path) => [path, html(currentPath(path))]));
 }
 
 /** The pages that lessons rely on, so they have to be readable without a network. */
 function guides(): readonly string[] {
-  return ['docs/process.md', 'docs/property-test.md', 'docs/system-model.md'].filter((path) =>
+  return ['docs/process.md', 'docs/property-test.md'].filter((path) =>
     existsSync(join(ROOT, path)),
   );
 }

@@ -39,7 +39,7 @@ const ours = curriculum().modules.filter(isOurs);
 const findExercise = (number: string) => ours.find((each) => digitsOf(each) === number) as Exercise;
 /** An instructor's sections and agendas have other headings. */
 const OUR_HEADING =
-  /^#+ (Teach the|The week|On the day|Agendas|A first session:|One day:|Open with an|How to run each|Close the day)/;
+  /^#+ (Teach the|Prepare|Look into a|On the day|Agendas|A first session:|One day:|Open with an|How to run each|Close the day)/;
 const sections = workshop.split(/^(?=#)/m).filter((each) => OUR_HEADING.test(each));
 
 test('there are agendas for a first session, one day, and a course', () => {
@@ -154,7 +154,7 @@ test('the page of the four days says how long all exercises take', () => {
 });
 
 test('no slide is named by its number, which changes with the deck', () => {
-  expect(sections).toHaveLength(9);
+  expect(sections).toHaveLength(10);
   expect(sections.join('') + read(FOUR_DAYS_PAGE)).not.toMatch(/\bslides?\s+\d/i);
 });
 

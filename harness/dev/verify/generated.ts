@@ -25,7 +25,7 @@ import { stubOf } from './stub-of.ts';
 import type { Guarantee } from '../../teaching/guarantee/guarantee.ts';
 import { GRADING_POLICY } from '../../teaching/marking/mark.ts';
 import { curriculum, type Module } from '../../workspace/exercises/course.ts';
-import { CORE, CURRICULUM, isOurs } from '../../workspace/exercises/curriculum.ts';
+import { CURRICULUM, isOurs } from '../../workspace/exercises/curriculum.ts';
 
 /** A part of a file that follows from a fact somewhere else. */
 export interface GeneratedPart {
@@ -111,36 +111,9 @@ export function generateParts(exercise: Exercise): readonly GeneratedPart[] {
 }
 
 const TOPS = 'the top of each lesson';
-const AFTER_THE_CORE = 'After the core';
-const LATER_GROUPS = Object.keys(CURRICULUM).filter((group) => group !== CORE);
 
 /** What follows from all exercises together. They're read again, because a new one only counts once it has a stub. */
 export const WORKSHOP_PARTS: readonly GeneratedPart[] = [
-  {
-    file: 'README.md',
-    what: 'the table of the core',
-    from: TOPS,
-    write: (text) =>
-      withTable(text, CORE, [
-        ['exercise', 'minutes', 'what you do'],
-        ...inGroup(CORE).map((each) => [lessonLink(each, 'README.md'), each.minutes, each.summary]),
-      ]),
-  },
-  {
-    file: 'README.md',
-    what: 'the table of the other exercises',
-    from: 'harness/workspace/exercises/curriculum.ts',
-    write: (text) =>
-      withTable(text, AFTER_THE_CORE, [
-        ['group', 'exercises'],
-        ...LATER_GROUPS.map((group) => [
-          group,
-          inGroup(group)
-            .map((each) => lessonLink(each, 'README.md'))
-            .join(', '),
-        ]),
-      ]),
-  },
   ...Object.keys(CURRICULUM).map((group) => ({
     file: 'exercises/README.md',
     what: `the table "${group}"`,

@@ -36,7 +36,7 @@ export function writeHandOutPages(handOut: string, { modules, cap, isCustom }: C
   writeFileSync(join(handOut, GRADING_PAGE), `# Grading\n\n${rules.join('\n')}\n\n${OWN_MARK}\n`);
   if (isCustom)
     edit(handOut, 'README.md', (text) =>
-      text.replace(LISTS, () => `## Your course\n\n${table}\n\n`),
+      text.replace(OUR_COURSE, () => `## Your course\n\n${table}\n\n`),
     );
   for (const page of FOR_ALL_READERS)
     edit(handOut, page, (text) => text.replace(FOR_INSTRUCTORS, ''));
@@ -96,5 +96,5 @@ const GENERAL_RULE_PAGE = 'docs/marks.md';
 const FOR_ALL_READERS = ['docs/README.md', 'docs/upgrading.md'];
 const FOR_INSTRUCTORS = /^## Instructors\r?\n[^]*?(?=^## )/m;
 const OWN_MARK = `\`npm run grade\` adds up your own marks. Your instructor grades with their own copy of the tests. The manual [explains the rule](../${GENERAL_RULE_PAGE}#the-rule), and what counts as unsafe.`;
-/** The README's lists of all our exercises. */
-const LISTS = /^## The core\n[^]*?^## After the core\n[^]*?(?=^## )/m;
+/** The README's section on the order of our exercises. */
+const OUR_COURSE = /^## The exercises\n[^]*?(?=^## )/m;

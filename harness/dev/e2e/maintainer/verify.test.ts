@@ -187,7 +187,7 @@ describe('--changed', () => {
 
 test('a change to a written part is noticed, and the message says where the fact lives', () => {
   edit('exercises/99-prices/README.md', '| 50 |', '| 90 |');
-  edit('README.md', '| Work out how many', '| Guess how many');
+  edit('exercises/README.md', '| Work out how many', '| Guess how many');
   // That spares the time of the checks.
   rmSync(join(checkout.root, 'exercises/99-prices/prices.ts'));
   rmSync(join(checkout.root, 'solutions/99-prices/grader/told.json'));
@@ -195,7 +195,7 @@ test('a change to a written part is noticed, and the message says where the fact
   expect(said).toContain(
     'the table of guarantees. That is written from exercises/99-prices/prices.test.ts.',
   );
-  expect(said).toContain('the table of the core. That is written from the top of each lesson.');
+  expect(said).toContain('the table "The core". That is written from the top of each lesson.');
   expect(exitCode).toBe(1);
 });
 
