@@ -83,8 +83,8 @@ export class DeterminismCheck {
    * Repeats all samples, and warns if the counterexample may depend on earlier runs.
    * @throws RuleBroken if a sample fails now, too
    */
-  async recheckBeforeCounterexample(): Promise<void> {
-    await this.#repeatAll();
+  async recheckBeforeCounterexample(first: RunFailure): Promise<void> {
+    await this.#repeatAll(first);
     if (this.#difference?.isOnlyFreshId === false)
       warnings.add(this.#explain(DOUBTFUL, this.#difference));
   }
@@ -93,13 +93,17 @@ export class DeterminismCheck {
    * Fails the test because a run that failed (in the simulation `failed`) has just passed when it was repeated.
    * @throws RuleBroken always
    */
-  refuseUnrepeatableFailure(failed: Simulation | undefined, { sentence }: RunFailure): never {
+  refuseUnrepeatableFailure(failed: Simulation | undefined, first: RunFailure): never {
     const difference = findDifference(takeFingerprint(failed), takeFingerprint(this.#player.world));
-    refuse(this.#explain(NOT_AGAIN, difference ?? { first: sentence, again: 'it passes' }));
+    refuse(this.#explain(NOT_AGAIN, difference, first));
   }
 
-  #explain(opening: string, difference: Omit<Difference, 'isOnlyFreshId'> | undefined): string {
-    const lines = difference ? [...formatDifference(difference), ''] : [];
+  /** `first` is the test's first failure, which often names the real cause. */
+  #explain(opening: string, difference: Difference | undefined, first?: RunFailure): string {
+    const lines = [
+      ...(first ? [...describeFirstFailure(first), ''] : []),
+      ...(difference ? [...formatDifference(difference), ''] : []),
+    ];
     const suspects = new Set(
       difference?.timers?.flatMap(
         (timer) => (timer && this.#player.timerSamples.packageOf(timer)) ?? [],
@@ -109,13 +113,15 @@ export class DeterminismCheck {
     return [...wrap(`${opening} ${CAUSE}`, 80), '', ...lines, ...wrap(remedy, 80)].join('\n');
   }
 
-  async #repeatAll(): Promise<void> {
+  async #repeatAll(first?: RunFailure): Promise<void> {
     for (const sample of this.#samples) await this.#repeat(sample);
     if (this.#failure === undefined) return;
     const { sentence, where, ranAway } = this.#failure;
     if (ranAway) refuse(where ? `${sentence}\n at ${where}` : sentence);
     const opening = `A run passed, but failed when we repeated it (${sentence}).`;
-    refuse(this.#explain(opening, this.#difference));
+    refuse(
+      this.#explain(opening, this.#difference, first?.sentence === sentence ? undefined : first),
+    );
   }
 
   /** Plays a sample again, and records how it differs. A third execution tells a fresh id from changed behaviour. */
@@ -157,6 +163,11 @@ function* activitiesIn({ trace }: Simulation): Iterable<string> {
   }
 }
 
+/** The lines that tell of a test's first failure, for a report that doesn't show its run. */
+export function describeFirstFailure({ sentence, where }: RunFailure): readonly string[] {
+  return [...wrap(`The first failure was: ${sentence}`, 80), ...(where ? [`at ${where}`] : [])];
+}
+
 /** `suspects` are the packages whose timers differ. That's no proof, since the user's state may decide whether they run. */
 function adviseOnPackages(suspects: readonly string[]): string {
   const opening =
@@ -167,7 +178,7 @@ function adviseOnPackages(suspects: readonly string[]): string {
 }
 
 /** Shows what the two executions did. Of a long text, it keeps the beginning and the place where the two differ. */
-function formatDifference({ first, again }: Omit<Difference, 'isOnlyFreshId'>): readonly string[] {
+function formatDifference({ first, again }: Difference): readonly string[] {
   let same = 0;
   while (same < first.length && first[same] === again[same]) same++;
   const cut = (text: string) =>

@@ -1,5 +1,7 @@
 import { Hono } from 'hono';
 import { describe, expect, test, vi } from 'vitest';
+import { failureText } from './failure-of.ts';
+import { runInProcess } from './in-process.ts';
 import { fuzz, type FuzzOptions, modelCheck, Process, serve, Service } from './index.ts';
 
 type Handler = (request: Request, charge: () => void) => Response | Promise<Response>;
@@ -112,7 +114,22 @@ describe('state that outlives a run', () => {
 
   test('a failure that vanishes shows what differed', async () => {
     expect(await fuzzOutput(() => post('a').then(() => post('b')), deduplicating())).toMatch(
-      /^A run failed, but not when we repeated it.*First: .*Again: /,
+      /^A run failed, but not when we repeated it.*first failure was: .*First: .*Again: /,
+    );
+  });
+
+  test.each([
+    ['passes', () => {}],
+    ['fails elsewhere', () => JSON.parse('{')],
+  ])('the first failure is printed if every later run %s', async (_, later) => {
+    let isFirst = true;
+    const work = () => {
+      if (!isFirst) return later();
+      isFirst = false;
+      throw new Error('no settings');
+    };
+    expect(await failureText(runInProcess(work))).toMatch(
+      /The first failure was: a threw Error.*: no settings at \S*false-pass\.test\.ts:\d+/,
     );
   });
 

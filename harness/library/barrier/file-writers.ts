@@ -105,14 +105,15 @@ function refuseHarm(name: string, changes: readonly FileChange[], remedy = USE_S
   );
 }
 
-function refuseWaiting(name: string, changes: readonly FileChange[]): void {
+function refuseWaiting(name: string, changes: readonly FileChange[], remedy?: string): void {
   const [first] = changes;
   if (first === undefined) return;
-  refuseHarm(name, changes, `${USE_SCRATCH}, and call ${name}Sync() there`);
+  refuseHarm(name, changes, remedy ?? `${USE_SCRATCH}, and call ${name}Sync() there`);
   throw makeRefusal(
     captureCallSite(),
     `a file that it changes with ${name}(), ${pathOf(first.file) ?? 'which is already open'}`,
-    'Log to stdout in this test, or write synchronously, as appendFileSync() and the option { sync: true } of pino do',
+    remedy ??
+      'Log to stdout in this test, or write synchronously, as appendFileSync() and the option { sync: true } of pino do',
   );
 }
 
@@ -147,6 +148,8 @@ function pathOf(file: unknown): string | undefined {
   return typeof fd === 'number' ? openFiles.get(fd)?.path : absolutePathOf(file);
 }
 
+const OPEN_TO_APPEND =
+  "A process may only append to a log, so open this stream before the test, with { flags: 'a' }";
 const USE_SCRATCH =
   "Keep that data in this.disk, or let the process make a new folder with mkdtempSync(join(os.tmpdir(), 'test-'))";
 
@@ -204,9 +207,12 @@ for (const name of ['write', 'end'])
     if (running.handler === '') return proceed();
     const { fd, flags = 'w', path = pathOf(fd) } = Object(stream);
     if (fd === 1 || fd === 2) return proceed();
-    const changes = opens(path ?? fd, flags);
-    if (name === 'end' || changes[0]?.how !== 'extends' || !NAMED_LIKE_LOG.test(`${path}`))
-      return refuseWaiting('write', alters(path ?? fd));
+    const storesNothing = path !== undefined && isOutput(path);
+    const changes = storesNothing ? opens(path, 'a') : alters(path ?? fd);
+    if (name === 'end' || !(storesNothing || NAMED_LIKE_LOG.test(`${path}`)))
+      return refuseWaiting('write', changes);
+    if (!storesNothing && opens(path, flags)[0]?.how !== 'extends')
+      return refuseWaiting('write', changes, OPEN_TO_APPEND);
     const encoding = rest.find((each) => typeof each === 'string') as BufferEncoding | undefined;
     fs.appendFileSync(path, chunk as string, encoding);
     const done = rest.at(-1);

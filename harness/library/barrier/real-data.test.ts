@@ -150,6 +150,13 @@ test.for(['write', 'end'] as const)(
   },
 );
 
+test("a log's stream that doesn't append is refused, with the flag that it needs", async () => {
+  const stream = fs.createWriteStream(`${real}.log`);
+  expect(await failureInProcess(() => stream.write('x'))).toMatch(/real file.*{ flags: 'a' }/);
+  await new Promise((resolve) => stream.end(resolve));
+  expect(fs.readFileSync(`${real}.log`, 'utf8')).toBe('');
+});
+
 describe.runIf(isBuiltin('node:sqlite'))('node:sqlite', () => {
   const load = () => createRequire(import.meta.url)('node:sqlite');
   const TABLE = "create table orders (drink); insert into orders values ('tea')";

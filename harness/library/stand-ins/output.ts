@@ -23,7 +23,13 @@ export function outputWriters({ writeSync }: typeof fs): Record<string, TimerCal
   };
 }
 
-/** A stand-in for the method `write` of `process.stdout` and `process.stderr`. */
+/** The streams of stdout and stderr. winston prefers those of `console`, where a test runner may have put its own. */
+export function outputStreams(): ReadonlySet<object> {
+  const { _stdout = process.stdout, _stderr = process.stderr } = Object(console);
+  return new Set([process.stdout, process.stderr, _stdout, _stderr]);
+}
+
+/** A stand-in for the method `write` of those streams. */
 export function writeToStream(data: unknown, ...rest: unknown[]): true {
   logLines(bytesIn([data, undefined, rest.find((each) => typeof each === 'string')]));
   const done = rest.at(-1);

@@ -19,7 +19,7 @@ import { handlerResults } from '../../engine/simulator/thenable.ts';
 import { CODECS, codecStream, zlibStandIns } from './compression.ts';
 import { suspendMockedDate } from './mocked-date.ts';
 import { callbackReaders, promiseReaders } from './files.ts';
-import { outputWriters, writeToStream } from './output.ts';
+import { outputStreams, outputWriters, writeToStream } from './output.ts';
 import { subtle } from './subtle.ts';
 import { type TimerCallback, callbackTimers, promiseTimers, timeoutSignal } from './timers.ts';
 import { passwordHashes } from './password-hashes.ts';
@@ -86,7 +86,11 @@ function queueOwnedMicrotask(call: TimerCallback, ...args: unknown[]): void {
 /** The simulated queue of `process.nextTick`, which `Awaits` drains. The promise's owner is the callback's process. */
 export const ticks: { readonly promise: Promise<unknown>; readonly run: () => void }[] = [];
 
+const realNextTick = process.nextTick;
+
 function nextTick(call: TimerCallback, ...args: unknown[]): void {
+  // Code may keep this function beyond its run. vitest even puts it on `process`, and would then wait for ever.
+  if (!isSimulated()) return realNextTick(call, ...args);
   const run = () => void handlerResults.add(new Promise((resolve) => resolve(void call(...args))));
   // This carries the stores of AsyncLocalStorage. Sockets make many ticks, and `AsyncResource.bind` is slow.
   const context = new AsyncResource('kata.tick', { requireManualDestroy: true });
@@ -182,7 +186,7 @@ replace(nodeCrypto, {
   randomFillSync: fillRandomly,
 });
 replace(Object.getPrototypeOf(crypto.subtle) as object, subtle);
-for (const stream of [process.stdout, process.stderr]) replace(stream, { write: writeToStream });
+for (const stream of outputStreams()) replace(stream, { write: writeToStream });
 replace(fs.realpath, { native: callbackReaders.realpath! });
 replace(fs, { ...outputWriters(fs), ...callbackReaders });
 replace(fs.promises, promiseReaders);

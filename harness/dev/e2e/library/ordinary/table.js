@@ -1,12 +1,15 @@
 // Ordinary tests, which the library must not break. Each passes in plain Node, and ../runners.test.ts demands the same
 // with the built library, under vitest, Jest and node:test. To add a row, write a test, and name any new package there.
-import { assertRefused, inProcess } from './with-library.js';
+import { assertLogs, assertRefused, inProcess } from './with-library.js';
 import assert from 'node:assert/strict';
 import fs from 'node:fs';
-import { tmpdir } from 'node:os';
+import { devNull, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { inspect } from 'node:util';
+import createDebug from 'debug';
 import { dequal } from 'dequal';
+import pino from 'pino';
+import winston from 'winston';
 import { expect, fakeTimers, runner, spyOn, test } from './runner.js';
 
 const sleep = (ms) => new Promise((resolve) => setTimeout(resolve, ms));
@@ -48,7 +51,45 @@ test('a spy on setTimeout sees the timer of a process, which still runs out', as
   assert.ok(spy.calls.some((call) => (call.arguments ?? call)[1] === 17));
 });
 
+// vitest does this whenever it reports something, so the runner would hang.
+test('ticks go on after a process has saved and restored process.nextTick', async () => {
+  await inProcess(() => {
+    const { nextTick } = process;
+    process.nextTick = nextTick;
+  });
+  await new Promise((resolve) => process.nextTick(resolve));
+});
+
 // ── Loggers ──────────────────────────────────────────────────────────────────────────────────────
+
+const LOGGERS = {
+  winston() {
+    const logger = winston.createLogger({ transports: [new winston.transports.Console()] });
+    return (line) => logger.info(line);
+  },
+  'winston on stderr'() {
+    const { combine, simple, timestamp } = winston.format;
+    const transports = [new winston.transports.Console({ stderrLevels: ['error'] })];
+    const logger = winston.createLogger({ format: combine(timestamp(), simple()), transports });
+    return (line) => logger.error(line);
+  },
+  pino() {
+    const logger = pino();
+    return (line) => logger.info(line);
+  },
+  debug: () => Object.assign(createDebug('shop'), { enabled: true }),
+};
+
+for (const [name, makeLogger] of Object.entries(LOGGERS)) {
+  test(`${name} logs if a module has made it`, () => assertLogs(makeLogger()));
+  test(`${name} logs if its process has made it`, () => assertLogs((line) => makeLogger()(line)));
+}
+
+test('a process writes to a stream that leads nowhere', async () => {
+  const stream = fs.createWriteStream(devNull);
+  await inProcess(() => new Promise((resolve) => stream.write('ordered tea', resolve)));
+  await new Promise((resolve) => stream.end(resolve));
+});
 
 test("a spy on the console sees a process's line", async () => {
   const spy = spyOn(console, 'info');
