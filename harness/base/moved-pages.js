@@ -34,6 +34,10 @@ export const MERGED_PAGES = new Map([
 export const MOVED_SECTIONS = new Map([
   ['README.md#the-core', 'exercises/README.md#the-core'],
   ['README.md#after-the-core', 'README.md#the-exercises'],
+  ...sectionsJoined('WORKSHOP.md', 'WORKSHOP.md#prepare', [
+    'the-week-before',
+    'if-you-only-have-the-evening-before',
+  ]),
   ...sectionsMoved('.github/CONTRIBUTING.md', 'docs/recipes.md', [
     'add-an-exercise',
     'add-a-project',
