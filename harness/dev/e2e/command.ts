@@ -88,7 +88,6 @@ const LAUNCHER = 'harness/cli/launch.js';
 function environmentFor({ root = ROOT, standing = root, env }: CommandOptions): NodeJS.ProcessEnv {
   return {
     ...outsideOfVitest(),
-    ...ONE_WORKER,
     ...forgets(root),
     INIT_CWD: standing,
     NO_COLOR: '1',
@@ -109,9 +108,6 @@ class CollectedOutput extends Writable {
     done();
   }
 }
-
-/** Other tests have the cores, so a second worker would only warm up in vain. The tests in a terminal use the whole pool. */
-export const ONE_WORKER = { KATA_PROCESSES: '1' };
 
 /** On Windows, commands print npm's two dashes in quotes. plain.test.ts checks that, so that the others needn't. */
 export function withBareDashes(text: string): string {

@@ -51,7 +51,8 @@ export function terminal(
   // If the shell ended, too, tmux could drop its last lines.
   const tmux = spawn('tmux', [...args, `${command}; echo "it ended with $?"; cat`], {
     stdio: ['pipe', 'pipe', 'ignore'],
-    env: outsideOfVitest(),
+    // Unlike other tests, those in a terminal use the whole pool of workers, as people do.
+    env: { ...outsideOfVitest(), KATA_PROCESSES: undefined },
   });
   const close = () => void spawnSync('tmux', ['-L', name, 'kill-server']);
   onTestFinished(close);

@@ -67,8 +67,10 @@ export async function runTests(only: Exercise | undefined, options: TestOptions)
   await vitest.standalone();
   const ids = scope.affected?.exercises?.join('/');
   if (ids)
-    for (const tier of scope.slowTiers.filter((each) => each !== 'content'))
-      vitest.getProjectByName(tier).config.env = { KATA_ONLY: ids };
+    for (const tier of scope.slowTiers.filter((each) => each !== 'content')) {
+      const { config } = vitest.getProjectByName(tier);
+      config.env = { ...config.env, KATA_ONLY: ids };
+    }
   const all = await vitest.globTestSpecifications(only ? checksOf(only) : []);
   const files = all.map((specification) => ({ ...testFileOf(specification), specification }));
   const chosen = chooseTests(files, scope).map(({ specification }) => specification);

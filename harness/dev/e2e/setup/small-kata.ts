@@ -5,7 +5,7 @@ import { existsSync, mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { expect } from 'vitest';
-import { ONE_WORKER, outsideOfVitest } from '../command.ts';
+import { outsideOfVitest } from '../command.ts';
 import { ROOT } from '../../../workspace/system/paths.js';
 import { copy, removeFile } from '../../../base/platform/files.js';
 
@@ -29,7 +29,7 @@ export class Folder {
       encoding: 'utf8',
       // On Windows, npm is a script for cmd.
       shell: process.platform === 'win32' && /^np[mx]$/.test(program),
-      env: { ...outsideOfVitest(), ...ALONE, ...ONE_WORKER, INIT_CWD: this.root, ...env },
+      env: { ...outsideOfVitest(), ...ALONE, INIT_CWD: this.root, ...env },
     });
     return stderr + stdout;
   }
