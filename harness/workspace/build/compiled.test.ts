@@ -1,3 +1,4 @@
+import { symlinkSync } from 'node:fs';
 import { join, sep } from 'node:path';
 import { expect, test } from 'vitest';
 import { save } from '../system/save.ts';
@@ -18,3 +19,14 @@ test.for(['node_modules/.package-lock.json', 'package-lock.json'])(
     expect(new Set([withoutRecord, installed, upgraded]).size).toBe(3);
   },
 );
+
+test('the harness is compiled again when a file changes in a folder that a link leads to', () => {
+  const root = makeTemporaryFolder() + sep;
+  for (const folder of ['harness', 'exercises/shared', 'elsewhere'])
+    save(join(root, folder, 'index.ts'), '');
+  for (const name of ['elsewhere', 'missing'])
+    symlinkSync(join(root, name), join(root, 'exercises/shared', name), 'junction');
+  const before = compiledFolder(root);
+  save(join(root, 'elsewhere/index.ts'), '// A comment.');
+  expect(compiledFolder(root)).not.toBe(before);
+});
