@@ -210,12 +210,17 @@ function ownMessageHint(trace: Trace | undefined): string {
 
 function sourceLocation(error: unknown): string | undefined {
   if (error instanceof CannotLoad || error instanceof RuleBroken) return error.where;
-  return error instanceof Error ? blameLine(error).at : undefined;
+  return isError(error) ? blameLine(error).at : undefined;
+}
+
+/** Jest gives a test a class `Error` of its own, to which the errors of Node's modules don't belong. */
+function isError(value: unknown): value is Error {
+  return value instanceof Error || Object.prototype.toString.call(value) === '[object Error]';
 }
 
 /** The sentence for an error that code under test has thrown. `id` names the process that threw it. */
 export function errorText(error: unknown, id = 'Your code'): string {
-  if (!(error instanceof Error)) return `${id} threw ${show(error)}, which isn't an Error.`;
+  if (!isError(error)) return `${id} threw ${show(error)}, which isn't an Error.`;
   if (error instanceof RuleBroken || error instanceof CannotLoad) return error.message;
   // Each browser has its own words for the error that changing a frozen object causes.
   const frozen = /read.?only|extensible|delete|define property/;

@@ -177,9 +177,9 @@ test("a process's values equal the test's own, unless they differ", async () => 
   expect?.(made.at).toEqual(expect.any(Date));
 });
 
-test('an error in a process fails the test', async () => {
+test('a failed assertion in a process fails the test, with its message', async () => {
   await assert.rejects(
-    inProcess(() => Promise.reject(new Error('wrong drink'))),
+    inProcess(() => assert.equal('tea', 'milk', 'wrong drink')),
     /wrong drink/,
   );
 });
