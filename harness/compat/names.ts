@@ -120,7 +120,7 @@ export {
 } from '../../exercises/shared/versions.ts';
 
 // No exercise of ours uses these.
-export { /** @deprecated */ combine } from '../engine/simulator/combine.ts';
+export { /** @deprecated */ combine } from './combine.ts';
 export { /** @deprecated */ RunStopped } from '../engine/simulator/event-loop.ts';
 export { /** @deprecated */ NETWORK } from '../engine/simulator/trace.ts';
 export {

@@ -14,7 +14,7 @@ import type { Graded } from '../../apps/grade/judging/grade-checkout.ts';
 import type { Decisions, ScoreSheet } from '../../apps/grade/marks/decisions.ts';
 import { parseFileName, parsePercentage } from '../../apps/grade/option-values.ts';
 import { jobFromOptions } from '../../apps/grade/quick-look.ts';
-import { readUploads } from '../../apps/grade/record/uploads.ts';
+import { readRecord } from '../../apps/grade/record/uploads.ts';
 import {
   gradebookFor,
   type GradebookOptions,
@@ -139,7 +139,7 @@ function jobOf(typed: readonly string[], options: ReleasedOptions): GradingJob {
   return {
     ...job,
     gradebook,
-    uploads: record ? readUploads(record) : [],
+    uploads: record ? readRecord(record).marks : [],
     uploadRecord: record && !isAmongPages(record, options) ? record : undefined,
     isBystander: (person) => roster !== undefined && isBystander(person, roster, options),
   };

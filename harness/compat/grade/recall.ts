@@ -1,7 +1,7 @@
 // Before a run: finds the assignment that it's about, and fills in the options that were left out.
 import { existsSync } from 'node:fs';
 import { relative, resolve } from 'node:path';
-import { readUploads } from '../../apps/grade/record/uploads.ts';
+import { readRecord } from '../../apps/grade/record/uploads.ts';
 import { selectGradedExercises } from '../../apps/grade/syllabus.ts';
 import { isSamePath } from '../../base/platform/real-path.js';
 import { UserError } from '../../base/user-error.js';
@@ -86,7 +86,7 @@ export function recallAssignment(
       (quiz) =>
         `The quiz about ${numberOf({ id: quiz.exercise })} doesn't count yet. When it has its scores, add --corrections ${formatPath(quiz.file)}.`,
     );
-  const wasGraded = readUploads(memoryFilesOf(questions).uploads).some(({ parts }) =>
+  const wasGraded = readRecord(memoryFilesOf(questions).uploads).marks.some(({ parts }) =>
     parts.some(({ id }) => coversExercises(only, [id])),
   );
   if (wasGraded && related.length === 0)

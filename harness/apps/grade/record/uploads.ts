@@ -83,11 +83,6 @@ export function readRecord(file: string): GradeRecord {
   return readMemoryFile<GradeRecord>(file, SHAPE, next) ?? { marks: [] };
 }
 
-/** The marks in a record, oldest first. @throws UserError if it's damaged */
-export function readUploads(file: string): readonly UploadedMark[] {
-  return readRecord(file).marks;
-}
-
 export function recordLastRun(file: string, lastRun: LastRun): void {
   writeMemoryFile(file, { ...readRecord(file), lastRun });
 }

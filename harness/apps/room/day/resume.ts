@@ -1,11 +1,12 @@
 // Where a stored day goes on: after a restart, with another agenda or edited decks, or after an update.
+// oxlint-disable-next-line no-restricted-imports -- people's files enter here
+import { type DecidedWithoutStops, positionOfFormerDay } from '../../../compat/former-day.ts';
 import { tryToGet } from '../../../workspace/system/try-to-get.ts';
-import type { DayPlan, DayStop } from '../plan/stop.ts';
+import type { DayPlan } from '../plan/stop.ts';
 import { isGivenName } from '../names.ts';
 import { isProgress } from '../progress.ts';
 import type { Decided } from './day.ts';
 import { atArrival, isOvernight, placeToContinue } from './morning.ts';
-import { moveDay } from './moves.ts';
 import {
   type DayPosition,
   firstPosition,
@@ -14,8 +15,6 @@ import {
   plannedVisit,
   stopAt,
   stopsOfDay,
-  UNPLANNED_BREAK,
-  workingTime,
 } from './position.ts';
 import { isDayPosition, isStopVisit } from './read-position.ts';
 
@@ -23,19 +22,6 @@ import { isDayPosition, isStopVisit } from './read-position.ts';
 export interface StoredDay {
   readonly date: string;
   readonly decided: Decided | DecidedWithoutStops;
-}
-
-/** What releases up to 0.12.0 store. */
-interface DecidedWithoutStops {
-  readonly agenda?: undefined;
-  readonly shown: { readonly kind: 'room' | 'break' | 'outages' | 'deck'; readonly name?: string };
-  readonly exercise?: string;
-  /** Each has an exercise's id, and ends in working time. */
-  readonly timer?: { readonly id: string; readonly endsAt: number };
-  readonly game?: { readonly id: string; readonly endsAt: number };
-  readonly taught: readonly string[];
-  readonly rest: DayPosition['rest'];
-  readonly collectsIn?: string;
 }
 
 /** Fits a stored day to the plan. Returns undefined if there's none, or if the file is damaged. */
@@ -48,7 +34,9 @@ export function resumeDay(
   const { date, decided } = stored;
   const isToday = date === new Date(now).toDateString();
   const position = tryToGet(() =>
-    'position' in decided ? refit(plan, decided, now) : isToday && migrate(plan, decided, now),
+    'position' in decided
+      ? refit(plan, decided, now)
+      : isToday && positionOfFormerDay(plan, decided, now),
   );
   if (!isDayPosition(plan, position)) return undefined;
   if (!('position' in decided))
@@ -88,32 +76,4 @@ function putOnTime(plan: DayPlan, position: DayPosition): DayPosition {
   const onTime = planned.arrivedAt - stopAt(plan, planned).from * MS_PER_MINUTE;
   const startedAt = at.startedAt === undefined ? undefined : onTime;
   return { ...position, at: { ...at, startedAt }, earlier: [] };
-}
-
-/** Makes the moves that lead to an older release's clock, deck and break. That release didn't store the slide. */
-function migrate(plan: DayPlan, old: DecidedWithoutStops, now: number): DayPosition {
-  const { shown, timer, game, rest, taught, exercise = timer?.id } = old;
-  let position = firstPosition(plan, now);
-  const goTo = (isWanted: (stop: DayStop) => boolean, endsAt?: number) => {
-    const stop = [...plan.stops, ...plan.others, UNPLANNED_BREAK].find(isWanted);
-    if (stop === undefined) return;
-    position = moveDay(plan, position, { kind: 'jump', stop: stop.id }, now);
-    const clock = stop.clock === 'break' ? 'restTimer' : 'timer';
-    const running = endsAt !== undefined && { [clock]: { stop: stop.id, startedAt: 0, endsAt } };
-    position = { ...position, at: { ...position.at, ...running, taught } };
-  };
-  if (timer && timer.id === exercise)
-    goTo((stop) => stop.exercise === exercise && stop.clock === 'write', timer.endsAt);
-  else if (exercise) goTo((stop) => stop.exercise === exercise);
-  if (game) goTo((stop) => stop.exercise === game.id && stop.shown.kind === 'contest', game.endsAt);
-  if (shown.kind === 'deck')
-    goTo((stop) => stop.shown.kind === 'slide' && stop.shown.deck === shown.name);
-  if (shown.kind === 'break') goTo((stop) => stop === UNPLANNED_BREAK, rest.until);
-  const earlierMs = now - workingTime({ ...position, rest }, now);
-  return {
-    ...position,
-    at: { ...position.at, taught },
-    earlier: [],
-    rest: { from: now, until: Math.max(now, rest.until), earlierMs },
-  };
 }

@@ -1,5 +1,6 @@
-import { type Maker, makeProcess } from './host.ts';
-import { construct, Process, type ProcessId } from './process.ts';
+// `combine`, which the first release exported. No exercise uses it any more.
+import { type Maker, makeProcess } from '../engine/simulator/host.ts';
+import { construct, Process, type ProcessId } from '../engine/simulator/process.ts';
 
 /** A message from one part to the part with the same name: `{ election: … }`. */
 type Addressed = Readonly<Record<string, unknown>>;

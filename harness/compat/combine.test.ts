@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { explore } from '../model-checker/explore.ts';
+import { explore } from '../engine/model-checker/explore.ts';
 import { combine } from './combine.ts';
-import { Process, type ProcessId } from './process.ts';
-import { Simulation } from './simulation.ts';
+import { Process, type ProcessId } from '../engine/simulator/process.ts';
+import { Simulation } from '../engine/simulator/simulation.ts';
 
 /** Only s1 campaigns, and nobody ever changes their vote. */
 class Election extends Process<'vote?' | 'yes'> {
