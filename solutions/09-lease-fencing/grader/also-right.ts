@@ -1,6 +1,102 @@
 import { alsoRight } from '#harness';
 
 export default alsoRight(
+  // Follows Kubernetes (kubernetes/client-go, tools/leaderelection/leaderelection.go).
+  // Acquiring and renewing are one routine: read the record, then update it on the ETag just read.
+  // Candidates poll at a short, jittered retry period, and take over once they've seen no change for a
+  // whole lease. After a 409 or a timeout the routine starts again with a read, and a leader whose
+  // updates keep failing steps down. Time is added up from timers, since the wall clock can jump.
+  {
+    'reads before each claim, like Kubernetes': [
+      [
+        "newest = this.disk.read<Shown>('newest') ?? { token: 0, by: '' };",
+        "fence = this.disk.read<{ token: number; worker: ProcessId }>('fence');",
+      ],
+      [
+        `const { newest } = this;
+    if (token === newest.token) return worker === newest.by;
+    if (token < newest.token) return false;
+    this.newest = { token, by: worker };
+    this.disk.write('newest', this.newest);
+    this.disk.flush();`,
+        `if (this.fence !== undefined && token <= this.fence.token) {
+      return token === this.fence.token && worker === this.fence.worker;
+    }
+    this.disk.write('fence', { token, worker });
+    this.disk.flush();
+    this.fence = { token, worker };`,
+      ],
+      [
+        "  etag = '';",
+        `  etag = '';
+  /** Somebody else's record, and how long it will have been unchanged at my next read, at least. */
+  observed: { etag: string; ms: number } | undefined;
+  /** Updates in a row that ended in a 409 or a timeout. */
+  failures = 0;`,
+      ],
+      [
+        'onGet(answer: GetAnswer): void {',
+        `onGet(answer: GetAnswer): void {
+    const { observed } = this;
+    this.observed = undefined;
+
+    if (this.token > 0) {
+      if (answer.status === 404) return this.lose();
+      if (answer.lock.holder !== this.id || answer.lock.token !== this.token) return this.lose();
+      this.etag = answer.etag; // an update may have worked although its answer was lost
+      return this.claim(this.token, { ifMatch: answer.etag });
+    }`,
+      ],
+      [
+        `const hasRunOut = etag === this.etag;
+    this.etag = etag;
+    if (hasRunOut || lock.holder === '' || lock.holder === this.id) {
+      this.claim(lock.token + 1, { ifMatch: etag });
+    } else {
+      this.wait(leaseMs);
+    }`,
+        `const unchangedMs = observed?.etag === etag ? observed.ms : 0;
+    if (lock.holder === '' || lock.holder === this.id || unchangedMs >= leaseMs) {
+      this.claim(lock.token + 1, { ifMatch: etag });
+      return;
+    }
+    const pause = Math.round(retryPeriodMs * (1 + jitterFactor * this.random()));
+    this.observed = { etag, ms: unchangedMs + pause };
+    this.wait(pause);`,
+      ],
+      ['this.claim(this.token, { ifMatch: this.etag });', 'this.get();'],
+      [
+        'giveUp(): void {',
+        `giveUp(): void {
+    this.failures = 0;`,
+      ],
+      ['until: 0 }', 'until: this.now() }'],
+      ['{ lock, condition }: Put', '{ lock }: Put'],
+      [
+        `this.etag = answer.etag;
+      this.hold(`,
+        `this.failures = 0;
+      this.etag = answer.etag;
+      this.hold(`,
+      ],
+      [
+        'answer.status === 412) {',
+        `answer.status === 412 || this.token === 0 || ++this.failures >= renewAttempts) {
+      this.failures = 0;`,
+      ],
+      ['      this.put(lock, condition);', '      this.get();'],
+      [
+        'interface Task {',
+        `/** Kubernetes usually retries every 2 s, for a lease of 15 s. */
+const retryPeriodMs = 133;
+const jitterFactor = 1.2;
+/** Stands for the renew deadline: this many timeouts end a renewal before the lease is over. */
+const renewAttempts = 5;
+
+interface Task {`,
+      ],
+    ],
+  },
   {
     'looks often, and remembers since when nothing has changed': [
       ["  etag = '';", "  etag = '';\n  sinceMs = 0;"],

@@ -1,7 +1,7 @@
 // Known mistakes that do no harm in another design, so that the tests have to let them pass there.
 export default [
   {
-    design: 'like-kubernetes.ts',
+    design: 'like Kubernetes',
     mistakes: ['gives up only before its own until'],
     because:
       'It never repeats a PUT, so its `until` only passes when its lease has really run out, and then it may stop without a word.',

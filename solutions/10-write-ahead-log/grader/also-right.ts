@@ -1,6 +1,103 @@
 import { alsoRight } from '#harness';
 
 export default alsoRight(
+  // The disk can damage a length, too, so it has a checksum of its own.
+  {
+    'begins each record with its length, and has no lines': [
+      [
+        `entries: string[] = [];
+  /** Appended, but not safe yet. */
+  waiting: string[] = [];`,
+        `records: { readonly entry: string; readonly end: number }[] = [];
+  safe = 0;
+
+  get entries(): string[] {
+    return this.records.slice(0, this.safe).map(({ entry }) => entry);
+  }
+
+  end(): number {
+    return this.records.at(-1)?.end ?? 0;
+  }`,
+      ],
+      [
+        `this.file.append(toRecord(entry));
+    this.waiting.push(entry);`,
+        `const record = toRecord(entry);
+    this.file.append(record);
+    this.records.push({ entry, end: this.end() + record.length });`,
+      ],
+      ['this.entries.push(...this.waiting.splice(0));', 'this.safe = this.records.length;'],
+      [
+        `const lines = this.file.lines();
+    const torn = lines.findIndex((line) => !isWhole(line));
+    const whole = torn < 0 ? lines : lines.slice(0, torn);
+    if (countWholeLines(lines, isWhole) > whole.length) throw new Damaged(\`line \${torn + 1}\`);
+    this.entries = whole.map(toEntry);
+    this.file.keepLines(whole.length);
+    this.file.flush();`,
+        `const text = this.file.read();
+    let bad = -1;
+    for (let at = 0; at < text.length;) {
+      const end = endOf(text, at);
+      const entry = text.slice(at + HEAD, end);
+      const isWhole = end <= text.length && text.slice(at, end) === toRecord(entry);
+      if (isWhole && bad >= 0) throw new Damaged(\`at character \${bad}\`);
+      if (isWhole) this.records.push({ entry, end });
+      else if (bad < 0) bad = at;
+      // After a damaged length, the next record may begin anywhere.
+      at = Number.isNaN(end) ? at + 1 : end;
+    }
+    this.truncateFrom(this.records.length);`,
+      ],
+      [
+        `this.entries.splice(index);
+    this.file.keepLines(index);
+    this.file.flush();`,
+        `this.records = this.records.slice(0, index);
+    this.safe = this.records.length;
+    this.file.cut(this.end());
+    this.flush();`,
+      ],
+      [
+        `/** \`a=blue\` becomes the line \`a=blue 1f3c\`. */
+function toRecord(entry: string): string {
+  return \`\${entry} \${checksum(entry)}\\n\`;
+}
+
+function toEntry(line: string): string {
+  return line.slice(0, line.lastIndexOf(' '));
+}
+
+function isWhole(line: string): boolean {
+  return \`\${line}\\n\` === toRecord(toEntry(line));
+}`,
+        `/** The length, its checksum, and the one of the entry: four characters each. */
+const HEAD = 12;
+
+function toRecord(entry: string): string {
+  const length = entry.length.toString(36).padStart(4, '0');
+  return length + checksum(length) + checksum(entry) + entry;
+}
+
+/** NaN if the length is damaged. */
+function endOf(text: string, at: number): number {
+  const length = text.slice(at, at + 4);
+  return checksum(length) === text.slice(at + 4, at + 8) ? at + HEAD + parseInt(length, 36) : NaN;
+}`,
+      ],
+      // Nothing calls this any more, so a known mistake in it would do no harm.
+      [
+        `export function countWholeLines(
+  lines: readonly string[],
+  passes: (line: string) => boolean,
+): number {
+  const endsWhole = (line: string) => line.split('').some((_, start) => passes(line.slice(start)));
+  return lines.filter(endsWhole).length;
+}`,
+        '',
+      ],
+    ],
+  },
   {
     'writes JSON, with the checksum in front': [
       [
