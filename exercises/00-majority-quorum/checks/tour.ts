@@ -1,6 +1,6 @@
 // The run of `npm run trace 00 -- --good`: two people want one seat, and a server crashes.
 import { type Tour, violationOf } from '#harness';
-import { withFirstViews } from '../../shared/formatters.ts';
+import { withFirstViews } from '../../shared/process-views.ts';
 import { askingCall, Replica } from './cluster.ts';
 import { votes } from './formatter.ts';
 import { Coordinator, type Message } from '../majority-quorum.ts';

@@ -1,6 +1,7 @@
 // The run of `npm run trace 02 -- --good`: a replica misses a write, and a read still finds that write.
 import { show, type Tour, violationOf } from '#harness';
-import { NO_VALUE, withFirstViews } from '../../shared/formatters.ts';
+import { withFirstViews } from '../../shared/process-views.ts';
+import { NO_VALUE } from '../../shared/replica-views.ts';
 import { quorumReads } from './formatter.ts';
 import { Client, type Message, type Operation, Replica, type Value } from '../quorum-reads.ts';
 import { mainProperty } from '../quorum-reads.test.ts';

@@ -1,6 +1,7 @@
 // How diagrams show this exercise: the words on each message (`says`), and the state of each process (`stands`).
 import { show, type Formatter } from '#harness';
-import { type ProcessView, replicaOf, REPLICA_LEGEND, type Seen } from '../../shared/formatters.ts';
+import { type ProcessView, type Seen } from '../../shared/process-views.ts';
+import { replicaOf, REPLICA_LEGEND } from '../../shared/replica-views.ts';
 import { nameOf } from '../../shared/versions.ts';
 import type { Message, Operation } from '../linearizable-register.ts';
 

@@ -1,7 +1,8 @@
 // The run of `npm run trace 03 -- --good`: Alice reads an unfinished write, and Bob mustn't get an older value.
 import { type Tour, violationOf } from '#harness';
 import { operations } from '../../shared/client-operations.ts';
-import { NO_VALUE, withFirstViews } from '../../shared/formatters.ts';
+import { withFirstViews } from '../../shared/process-views.ts';
+import { NO_VALUE } from '../../shared/replica-views.ts';
 import { beginRequest } from './cluster.ts';
 import { oneRegister } from './formatter.ts';
 import { AbdRegister, type Message, Replica } from '../linearizable-register.ts';

@@ -5,7 +5,7 @@ import {
   tally,
   type ProcessView,
   type Seen,
-} from '../../shared/formatters.ts';
+} from '../../shared/process-views.ts';
 import type { Ballot, Message, Proposal } from '../single-value-paxos.ts';
 import { SLOW_DISK_TIMER } from './cluster.ts';
 import { ballotName } from './wording.ts';

@@ -1,6 +1,6 @@
 // The run of `npm run trace 05 -- --good`: pizza is chosen, and a rival that wants sushi has to find that out.
 import { show, type Tour } from '#harness';
-import { withFirstViews } from '../../shared/formatters.ts';
+import { withFirstViews } from '../../shared/process-views.ts';
 import { request } from './cluster.ts';
 import { formatter } from './formatter.ts';
 import { reportIn } from './state.ts';

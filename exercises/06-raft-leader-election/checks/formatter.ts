@@ -1,7 +1,8 @@
 // How diagrams show the election's messages, and each server's role and vote.
 import type { Formatter } from '#harness';
 import { FORMER_ELECTION_LABELS, ELECTION_LABELS } from '../../shared/election/labels.ts';
-import { isElection, raftCurrentVote, raftTally } from '../../shared/formatters.ts';
+import { isElection } from '../../shared/process-views.ts';
+import { raftCurrentVote, raftTally } from '../../shared/raft-views.ts';
 import type { Message } from '../raft-leader-election.ts';
 
 export const election: Formatter<Message> = {

@@ -6,7 +6,8 @@ import {
   ELECTION_LABELS,
   withLogEnd,
 } from '../../shared/election/labels.ts';
-import { isElection, playedByTest, raftCurrentVote } from '../../shared/formatters.ts';
+import { isElection, playedByTest } from '../../shared/process-views.ts';
+import { raftCurrentVote } from '../../shared/raft-views.ts';
 import type { Message } from '../election-stall-lab.ts';
 
 export const election: Formatter<Message> = {

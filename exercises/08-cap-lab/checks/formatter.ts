@@ -1,6 +1,7 @@
 // How diagrams show this exercise: the words on each message (`says`), and the state of each process (`stands`).
 import { show, type Formatter } from '#harness';
-import { beginsWrite, playedByTest, replicaOf } from '../../shared/formatters.ts';
+import { beginsWrite, playedByTest } from '../../shared/process-views.ts';
+import { replicaOf } from '../../shared/replica-views.ts';
 import { nameOf } from '../../shared/versions.ts';
 import type { Message, Versioned } from '../cap-lab.ts';
 

@@ -1,6 +1,6 @@
 // How diagrams show this exercise: the words on each arrow, and the state of workers, the ledger and the store.
 import type { Formatter } from '#harness';
-import { heldFields, type ProcessView, type Seen } from '../../shared/formatters.ts';
+import { heldFields, type ProcessView, type Seen } from '../../shared/process-views.ts';
 import type { Condition, Lock, Message, Worker } from '../lease-fencing.ts';
 
 // A free lock shows its `until` too, unless that's 0, because some attempts go by it.

@@ -1,15 +1,7 @@
 // How diagrams word Raft's messages (`says`), and what they show of a server's state (`stands`) and saved log (`overview`).
 import type { Formatter, TraceEvent } from '#harness';
-import {
-  diskAfter,
-  heldFields,
-  isElection,
-  RAFT_SAVED,
-  raftLog,
-  raftRole,
-  raftTally,
-  type Seen,
-} from '../../shared/formatters.ts';
+import { diskAfter, heldFields, isElection, type Seen } from '../../shared/process-views.ts';
+import { RAFT_SAVED, raftLog, raftRole, raftTally } from '../../shared/raft-views.ts';
 import type { Entry, Message } from '../replicated-log.ts';
 import { showCommand, showEntries, showLog } from './wording.ts';
 

@@ -1,6 +1,6 @@
 // The run of `npm run trace 11 -- --good`: a network partition leaves three different logs, and a new leader repairs them.
 import { type Tour, violationOf } from '#harness';
-import { withFirstViews } from '../../shared/formatters.ts';
+import { withFirstViews } from '../../shared/process-views.ts';
 import { Client } from './client.ts';
 import { replicatedLog } from './formatter.ts';
 import { type Entry, type Message, RaftServer } from '../replicated-log.ts';

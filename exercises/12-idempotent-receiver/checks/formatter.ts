@@ -1,6 +1,6 @@
 // How diagrams show this exercise: the words on each arrow, the log's entries, and each server's balance.
 import { type Formatter, show } from '#harness';
-import type { ProcessView, Seen } from '../../shared/formatters.ts';
+import type { ProcessView, Seen } from '../../shared/process-views.ts';
 import type { Message, Saved } from './server.ts';
 
 export const sameLog: Formatter<Message> = {

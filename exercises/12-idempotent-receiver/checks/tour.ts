@@ -1,6 +1,6 @@
 // The run of `npm run trace 12 -- --good`: Alice gets no receipt and pays again, and her payment counts once.
 import { type Tour, violationOf } from '#harness';
-import { withFirstViews } from '../../shared/formatters.ts';
+import { withFirstViews } from '../../shared/process-views.ts';
 import { askingCall, cluster } from './cluster.ts';
 import { sameLog } from './formatter.ts';
 import type { Client, Log, Message, Server } from './server.ts';

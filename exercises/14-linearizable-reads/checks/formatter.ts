@@ -3,11 +3,10 @@ import { show, type Formatter } from '#harness';
 import {
   beginsWrite,
   isElection,
-  raftLog,
-  raftRole,
   type ProcessView,
   type Seen,
-} from '../../shared/formatters.ts';
+} from '../../shared/process-views.ts';
+import { raftLog, raftRole } from '../../shared/raft-views.ts';
 import type { AnyMessage, Logged } from './messages.ts';
 import { TIMERS } from './server.ts';
 

@@ -1,6 +1,6 @@
 // How diagrams show the messages, and where each server stands in each transaction.
 import type { Formatter } from '#harness';
-import { isOnDisk, tally, type Seen, type Token } from '../../shared/formatters.ts';
+import { isOnDisk, tally, type Seen, type Token } from '../../shared/process-views.ts';
 import type { Message } from '../two-phase-commit.ts';
 
 export const twoPhaseCommit: Formatter<Message> = {

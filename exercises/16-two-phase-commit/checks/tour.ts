@@ -1,6 +1,6 @@
 // The run of `npm run trace 16 -- --good`: the agency crashes when only half of a trip is booked.
 import { type Tour, violationOf } from '#harness';
-import { withFirstViews } from '../../shared/formatters.ts';
+import { withFirstViews } from '../../shared/process-views.ts';
 import { agency, begins, cluster, type Server, setsRoom } from './cluster.ts';
 import { twoPhaseCommit } from './formatter.ts';
 import type { Message } from '../two-phase-commit.ts';

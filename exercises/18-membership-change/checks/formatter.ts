@@ -1,6 +1,7 @@
 // How diagrams word messages (`says`), and what they show of a server's state (`stands`) and saved log (`overview`).
 import type { TraceEvent, Formatter } from '#harness';
-import { isElection, raftLog, raftRole } from '../../shared/formatters.ts';
+import { isElection } from '../../shared/process-views.ts';
+import { raftLog, raftRole } from '../../shared/raft-views.ts';
 import type { Entry, Message } from '../membership-change.ts';
 import { type Log, membersIn, showSet } from './cluster.ts';
 

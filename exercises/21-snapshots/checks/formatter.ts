@@ -1,6 +1,7 @@
 // How diagrams word messages (`says`), and what they show of a server's state (`stands`) and disk (`overview`).
 import type { Formatter, TraceEvent } from '#harness';
-import { diskAfter, raftRole } from '../../shared/formatters.ts';
+import { diskAfter } from '../../shared/process-views.ts';
+import { raftRole } from '../../shared/raft-views.ts';
 import type { Entry, Log, Message, Snapshot } from '../snapshots.ts';
 import { EMPTY_LOG } from './cluster.ts';
 import { endOf } from './state.ts';

@@ -1,6 +1,6 @@
 // How diagrams show the messages, each broker's log, and the controller's list.
 import type { Formatter, TraceEvent } from '#harness';
-import { diskAfter } from '../../shared/formatters.ts';
+import { diskAfter } from '../../shared/process-views.ts';
 import type { Entry, Message, Partition } from '../in-sync-replicas.ts';
 
 const TIMEOUTS: Record<string, string> = {

@@ -1,6 +1,6 @@
 // The run of `npm run trace 27 -- --good`: the shop, the relay and the consumer all crash, and the tea counts once.
 import type { Process, Tour, Trace } from '#harness';
-import { withFirstViews } from '../../shared/formatters.ts';
+import { withFirstViews } from '../../shared/process-views.ts';
 import { jam, tea, withConsumer } from './cluster.ts';
 import { formatter } from './formatter.ts';
 import { findNotes } from './invariants.ts';

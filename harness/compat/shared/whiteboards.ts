@@ -1,3 +1,3 @@
 // Keeps the old path exercises/shared/whiteboards.ts working. Older releases call a formatter a "whiteboard".
 
-export * from '../../../exercises/shared/formatters.ts';
+export * from './formatters.ts';
