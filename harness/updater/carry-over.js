@@ -5,7 +5,7 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { CARRIED, COPIES, copyNumbers, LEFT_OUT } from '../base/copies.js';
-import { inLines } from './news.js';
+import { inLines } from './in-lines.js';
 import { bringBackPages } from './own-pages.js';
 import { upgradeNotice } from './upgrade-notice.js';
 

@@ -20,7 +20,7 @@ import { UserError } from '../base/user-error.js';
 import { folderOf, nextNumber } from '../base/copies.js';
 import { commitNamed, git } from '../base/git.js';
 import { isRunning } from '../base/platform/signals.js';
-import { inExercises, isAttempt } from './news.js';
+import { inExercises, isAttempt } from './exercise-paths.js';
 import { forgetPull, gitFolder } from './stuck.js';
 import { copy, remove, removeFile } from '../base/platform/files.js';
 

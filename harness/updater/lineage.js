@@ -5,7 +5,7 @@
 // solutions.
 import { commitTree, git, gitKnows, isAncestor, linesOf, treeOf } from '../base/git.js';
 import { ANSWERS } from '../base/hand-out-files.js';
-import { isAttempt } from './news.js';
+import { isAttempt } from './exercise-paths.js';
 
 /** @import { Asking, Tree } from '../base/git.js' */
 

@@ -15,7 +15,8 @@ import { dirname, join } from 'node:path';
 import { commitTree, fillIndex, git, gitKnows, linesOf, treeOf } from '../base/git.js';
 import { digestOf, FILES } from './journal.js';
 import { lineageOf, MERGE_SUBJECT, WITHDRAWN } from './lineage.js';
-import { isAttempt, newsBetween } from './news.js';
+import { isAttempt } from './exercise-paths.js';
+import { newsBetween } from './news.js';
 import { forgetFetched } from './source.js';
 import { hasConflict, ownSide } from './stuck.js';
 
