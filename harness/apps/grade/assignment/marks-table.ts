@@ -84,6 +84,17 @@ export function namedCells(
   ) as Record<MarksTitle, string>;
 }
 
+/**
+ * What the column `question` says in a filled row about an earlier version. Nothing else in a table tells such a row from
+ * the one that was current, so this sentence is part of the file's format, and mustn't be reworded.
+ */
+export const NO_LONGER_COUNTS = 'This row is about an earlier version, so it no longer counts.';
+
+/** Whether the run that wrote this row had already seen a later version. */
+export function isOutdated({ question }: MarksRow): boolean {
+  return question === NO_LONGER_COUNTS;
+}
+
 /** Such as `85`, `-10%`, `17/20` or `85 pts`. */
 export function isNumber(cell: string): boolean {
   return /^[-+−–]? ?[.,]?\d[\d.,/]*\s*(%|p\w*\.?)?$/i.test(cell);

@@ -13,19 +13,13 @@ import {
   type MarksRow,
   type MarksTable,
   type MarksTitle,
+  NO_LONGER_COUNTS,
   readMarksTable,
   writeMarksTable,
 } from './marks-table.ts';
 import { isSameCell, mayBeTypedOver } from './misplaced-numbers.ts';
 import { BETWEEN_CANDIDATES } from './table-decisions.ts';
-import {
-  type CurrentVersion,
-  HAS_LEFT,
-  isOwnerRow,
-  keyedRows,
-  listCurrentVersions,
-  NO_LONGER_COUNTS,
-} from './versions.ts';
+import { type CurrentVersion, isOwnerRow, keyedRows, listCurrentVersions } from './versions.ts';
 
 type OwnCells = Partial<Record<MarksTitle, string>> & { readonly key: string };
 
@@ -96,6 +90,9 @@ export function updateMarksTable(
     .map(({ line }) => line);
   return nameLines(lines, file);
 }
+
+const HAS_LEFT =
+  "This student or exercise isn't in the assignment any more, so the row no longer counts.";
 
 function nameLines(lines: readonly number[], file: string): string {
   return `${lines.length === 1 ? 'line' : 'lines'} ${lines.join(', ')} of ${file}`;

@@ -4,7 +4,7 @@ import type { FoundClass } from '../marks/decisions.ts';
 import { questionKey, type QuestionSubject } from '../questions/answers.ts';
 import { type NamedPerson, peopleCalled } from '../roster/typed-names.ts';
 import { lineError } from '../sheet.ts';
-import type { MarksRow, MarksTable } from './marks-table.ts';
+import { isOutdated, type MarksRow, type MarksTable } from './marks-table.ts';
 
 /** The version of an exercise that a student has handed in now. Having nothing is a version too. */
 export interface CurrentVersion {
@@ -88,15 +88,7 @@ export function keyedRows(
     if (row.key) return row;
     if (row.tests && !row.mark)
       throw wrong(`your ${row.tests} stands under 'tests', where it wouldn't count`);
-    const shown = rows.findLast(
-      ({ key, question }) => key.startsWith(version.workKey) && question !== NO_LONGER_COUNTS,
-    );
+    const shown = rows.findLast((it) => it.key.startsWith(version.workKey) && !isOutdated(it));
     return { ...row, key: shown?.key ?? version.key };
   });
 }
-
-/** What the column `question` says once a student has left the course, or an exercise the assignment. */
-export const HAS_LEFT =
-  "This student or exercise isn't in the assignment any more, so the row no longer counts.";
-/** What the column `question` says in a filled row about other files than today's. */
-export const NO_LONGER_COUNTS = 'This row is about an earlier version, so it no longer counts.';

@@ -197,6 +197,19 @@ describe('marks.csv', () => {
     expect(await upload()).toBe('Bob 100');
   });
 
+  test('takes an added row for the version that it showed, wherever an earlier one was sorted to', async () => {
+    fill('Ada', { comment: 'Too late.' });
+    await grade();
+    handIn('Ada', 70);
+    await grade();
+    const [titles = [], ...rows] = course.read(MARKS);
+    // Tables that lecturers have kept since 0.14.0 have this very sentence.
+    expect(rows[0]).toContain('This row is about an earlier version, so it no longer counts.');
+    course.write(MARKS, [titles, ...rows.toReversed()]);
+    append('Ada,00,,55,,,,,,,');
+    expect(await upload()).toContain('Ada 55');
+  });
+
   test('loses no cell that is saved during a run', async () => {
     handIn('Cy', 71);
     const judge = run.getMockImplementation()!;
