@@ -66,37 +66,8 @@ export class Protocol<M extends Typed, Name extends string, S = unknown, C = unk
     ruleNames.isStrict = true;
   }
 
-  /**
-   * Returns a check for an `example`, which plays a table in each of the definition's variants. The first variant runs
-   * beside a second copy of itself, which reveals state that processes share outside their fields. It's also repeated
-   * with each crash that a row `crashes anywhere` stands for.
-   */
-  schedule(text: string): () => void {
-    return () => quotingFailedRow(text, () => this.#playVariants(text));
-  }
-
-  #playVariants(text: string): void {
-    const table = this.#interpreter.read(text);
-    for (const [nth, rows] of (this.#definition.variants?.(table) ?? [table.rows]).entries()) {
-      const start = () => this.#startTable({ ...table, rows });
-      if (nth > 0) {
-        this.#follow(start(), rows);
-        continue;
-      }
-      let run!: Run<M, S, C>;
-      const twin = () => this.#playerOf((run = start()));
-      playSideBySide(rows, [twin, twin]);
-      this.#disturb(run, start, rows);
-    }
-    if (!usage?.isSolution) return;
-    const play = (rows: readonly Row[]) => {
-      const [variant = rows] = this.#definition.variants?.({ ...table, rows }) ?? [];
-      const run = this.#startTable({ ...table, rows: variant });
-      this.#follow(run, variant);
-      return run.trace;
-    };
-    declareCells(usage, table.rows, (deed) => this.#interpreter.parse(deed), play);
-  }
+  // Three methods play a table, from the fewest runs to the most: `drawing`, `schedule` and `table`. Only `schedule`
+  // returns a check, so the others need a `() =>` in an `example`. People's tests rely on these signatures.
 
   /** Plays a table just as it's drawn. */
   drawing(text: string): void {
@@ -107,6 +78,15 @@ export class Protocol<M extends Typed, Name extends string, S = unknown, C = unk
       this.#follow(run, table.rows);
       this.#disturb(run, start, table.rows);
     });
+  }
+
+  /**
+   * Returns a check for an `example`, which plays a table in each of the definition's variants. The first variant runs
+   * beside a second copy of itself, which reveals state that processes share outside their fields. It's also repeated
+   * with each crash that a row `crashes anywhere` stands for.
+   */
+  schedule(text: string): () => void {
+    return () => quotingFailedRow(text, () => this.#playVariants(text));
   }
 
   /**
@@ -279,6 +259,29 @@ export class Protocol<M extends Typed, Name extends string, S = unknown, C = unk
   /** For the model checker's `watch`: judges an event by the `modelChecked` invariants, or by `only` some. */
   stateMonitor(members: readonly ProcessId[], only?: readonly Name[]) {
     return this.#safety.stateMonitor(members, only);
+  }
+
+  #playVariants(text: string): void {
+    const table = this.#interpreter.read(text);
+    for (const [nth, rows] of (this.#definition.variants?.(table) ?? [table.rows]).entries()) {
+      const start = () => this.#startTable({ ...table, rows });
+      if (nth > 0) {
+        this.#follow(start(), rows);
+        continue;
+      }
+      let run!: Run<M, S, C>;
+      const twin = () => this.#playerOf((run = start()));
+      playSideBySide(rows, [twin, twin]);
+      this.#disturb(run, start, rows);
+    }
+    if (!usage?.isSolution) return;
+    const play = (rows: readonly Row[]) => {
+      const [variant = rows] = this.#definition.variants?.({ ...table, rows }) ?? [];
+      const run = this.#startTable({ ...table, rows: variant });
+      this.#follow(run, variant);
+      return run.trace;
+    };
+    declareCells(usage, table.rows, (deed) => this.#interpreter.parse(deed), play);
   }
 
   #startTable({ columns, rows }: Schedule): Run<M, S, C> {
