@@ -28,6 +28,6 @@ function takingLaws<Declare extends (...args: never[]) => void>(declare: Declare
 Object.defineProperty(Broken.prototype, 'law', {
   configurable: true,
   get(this: Broken) {
-    return this.invariant;
+    return this.objection.kind === 'unsafe' ? this.objection.name : undefined;
   },
 });

@@ -21,12 +21,10 @@ import {
   assertsSafety,
   BadSchedule,
   Broken,
-  BrokenRule,
   type Evidence,
   Falsified,
   isAssertion,
   sentenceOf,
-  UnmetExpectation,
 } from './verdict.ts';
 import type { FailureDiagnosis } from '../counterexample/failure-facts.ts';
 
@@ -107,23 +105,22 @@ export function classifyFailure(error: unknown): RunFailure {
       where: relativePath(whereIn(cause.stack)),
     };
   }
-  // A check has rejected the run. The subclass `BrokenRule` is for a requirement that safety doesn't depend on.
   if (cause instanceof Broken) {
-    const at = cause.evidence?.at.flatMap((event) => (event === undefined ? [] : [event.index]));
-    const rule = cause instanceof BrokenRule ? cause.rule : undefined;
-    const isViolation = !cause.stuck && rule === undefined;
+    const { kind, name, evidence, chart, where } = cause.objection;
+    const at = evidence?.at.flatMap((event) => (event === undefined ? [] : [event.index]));
+    const isUnsafe = kind === 'unsafe';
     return {
-      where: cause.where,
-      invariant: cause.invariant,
-      rule,
-      isViolation,
-      isUnsafe: isViolation && !(cause instanceof UnmetExpectation),
-      how: cause.stuck ? 'stuck' : 'violated',
+      where,
+      invariant: isUnsafe ? name : undefined,
+      rule: isUnsafe ? undefined : name,
+      isViolation: isUnsafe || (kind === 'wrong' && name === undefined),
+      isUnsafe,
+      how: kind === 'stuck' ? 'stuck' : 'violated',
       sentence: cause.message,
-      trace: cause.evidence?.trace ?? trace,
+      trace: evidence?.trace ?? trace,
       marks: at ?? marks,
-      chart: cause.chart,
-      cycle: cause.evidence?.cycle,
+      chart,
+      cycle: evidence?.cycle,
     };
   }
   if (cause instanceof SlipError)

@@ -1,5 +1,5 @@
 // The verdicts on a property, and the errors with which a check objects to a run. A check calls `violated`, `stuck` or
-// one of their variants, which throw. failure.ts catches the error, and derives the kind of failure from its class.
+// one of their variants, which throw. failure.ts catches the error, and reports its `Objection`.
 import type { Anomaly } from '../isolation/transaction.ts';
 import type { Trace, TraceEvent } from '../simulator/trace.ts';
 import type { Chart } from '../counterexample/charts/chart.ts';
@@ -28,29 +28,27 @@ export interface Evidence {
   readonly cycle?: Anomaly['cycle'] | undefined;
 }
 
-/** A check found a safety violation, or if `stuck`, a liveness violation. */
+/** What a check has against a run. The manual has a grid of the kinds: docs/checks.md#marks-and-hints. */
+export interface Objection {
+  /** A safety property broke, a result is wrong without such harm, or something good never happened. */
+  readonly kind: 'unsafe' | 'wrong' | 'stuck';
+  /** What broke: an invariant if the run is unsafe, and otherwise a rule or an obligation. */
+  readonly name?: string | undefined;
+  readonly evidence?: Evidence | undefined;
+  readonly chart?: Chart;
+  /** The file and line of the assertion with which a rule has objected, if it used one. */
+  readonly where?: string | undefined;
+}
+
+/** The error with which a check objects to a run. */
 export class Broken extends Error {
   override readonly name = 'Broken';
-  readonly evidence: Evidence | undefined;
-  readonly stuck: boolean;
-  readonly invariant: string | undefined;
-  readonly chart: Chart | undefined;
-  /** The file and line of the assertion with which a rule has objected, if it used one. */
-  where?: string | undefined;
+  readonly objection: Objection;
 
-  constructor(
-    sentence: string,
-    evidence: Evidence | undefined,
-    stuck: boolean,
-    invariant?: string,
-    chart?: Chart,
-  ) {
+  constructor(sentence: string, objection: Objection) {
     // Timers may be set to any fraction of a ms, but nobody wants to read it.
     super(sentence.replaceAll(/\d+\.\d+(?= ms\b)/g, (ms) => `${Math.round(Number(ms))}`));
-    this.evidence = evidence;
-    this.stuck = stuck;
-    this.invariant = invariant;
-    this.chart = chart;
+    this.objection = objection;
   }
 }
 
@@ -73,23 +71,6 @@ export function isObjection(error: unknown): error is Error {
   return error instanceof Broken || isAssertion(error);
 }
 
-/** A check found that the code breaks a rule of its specification, or owes something. No safety property broke. */
-export class BrokenRule extends Broken {
-  readonly rule: string;
-
-  constructor(rule: string, sentence: string, evidence: Evidence | undefined, stuck: boolean) {
-    super(sentence, evidence, stuck);
-    this.rule = rule;
-  }
-}
-
-/** A check found that the code did something other than it should, but the run shows no harm to safety. */
-export class UnmetExpectation extends Broken {
-  constructor(sentence: string, evidence: Evidence | undefined, chart?: Chart) {
-    super(sentence, evidence, false, undefined, chart);
-  }
-}
-
 /**
  * Ends a check with a violation of a safety property, so the code is called unsafe. The sentence says who did what
  * wrong. The diagram marks the entries, the breaking one last.
@@ -101,7 +82,7 @@ export function violated(
   trace?: Trace,
   ...at: readonly (TraceEvent | undefined)[]
 ): never {
-  throw new Broken(sentence, trace && { trace, at }, false);
+  throw new Broken(sentence, { kind: 'unsafe', evidence: trace && { trace, at } });
 }
 
 /**
@@ -115,7 +96,7 @@ export function unexpected(
   trace?: Trace,
   ...at: readonly (TraceEvent | undefined)[]
 ): never {
-  throw new UnmetExpectation(sentence, trace && { trace, at });
+  throw new Broken(sentence, { kind: 'wrong', evidence: trace && { trace, at } });
 }
 
 /**
@@ -129,7 +110,7 @@ export function failsWithAnomaly(
   trace: Trace,
   ...at: readonly (TraceEvent | undefined)[]
 ): never {
-  throw new Broken(sentence, { trace, at, cycle }, false, invariant);
+  throw new Broken(sentence, { kind: 'unsafe', name: invariant, evidence: { trace, at, cycle } });
 }
 
 /** Ends a check as `violated` does, and the failure carries the invariant's name. */
@@ -139,7 +120,7 @@ export function violates(
   trace?: Trace,
   ...at: readonly (TraceEvent | undefined)[]
 ): never {
-  throw new Broken(sentence, trace && { trace, at }, false, invariant);
+  throw new Broken(sentence, { kind: 'unsafe', name: invariant, evidence: trace && { trace, at } });
 }
 
 /**
@@ -154,7 +135,7 @@ export function breaksRule(
   trace?: Trace,
   ...at: readonly (TraceEvent | undefined)[]
 ): never {
-  throw new BrokenRule(rule, sentence, trace && { trace, at }, false);
+  throw new Broken(sentence, { kind: 'wrong', name: rule, evidence: trace && { trace, at } });
 }
 
 /**
@@ -168,7 +149,7 @@ export function stuck(
   trace: Trace,
   ...at: readonly (TraceEvent | undefined)[]
 ): never {
-  throw new Broken(sentence, { trace, at }, true);
+  throw new Broken(sentence, { kind: 'stuck', evidence: { trace, at } });
 }
 
 /**
@@ -182,7 +163,7 @@ export function owes(
   trace: Trace,
   ...at: readonly (TraceEvent | undefined)[]
 ): never {
-  throw new BrokenRule(obligation, sentence, { trace, at }, true);
+  throw new Broken(sentence, { kind: 'stuck', name: obligation, evidence: { trace, at } });
 }
 
 /**
@@ -196,8 +177,8 @@ export function failsWithChart(
   sentence: string,
   chart: Chart,
 ): never {
-  if (how === 'unexpected') throw new UnmetExpectation(sentence, undefined, chart);
-  throw new Broken(sentence, undefined, how === 'stuck', undefined, chart);
+  const kind = how === 'unexpected' ? 'wrong' : how === 'stuck' ? 'stuck' : 'unsafe';
+  throw new Broken(sentence, { kind, chart });
 }
 
 /**

@@ -235,7 +235,8 @@ export function assertPredicate(
   const why = readInvariantResult(answer, predicate, name, 'fails')?.[0];
   if (why === undefined) return undefined;
   const shown = evidence && { ...evidence(), cycle: isAnomaly(answer) ? answer.cycle : undefined };
-  throw new Broken(`${name} failed: ${why}`, shown, name === 'eventually');
+  const kind = name === 'eventually' ? 'stuck' : 'unsafe';
+  throw new Broken(`${name} failed: ${why}`, { kind, evidence: shown });
 }
 
 /** Removes from `unseen` each `sometimes` condition that is true of these processes. */

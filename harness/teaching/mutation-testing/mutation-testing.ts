@@ -7,7 +7,7 @@ import { inCheck } from '../../engine/simulator/running.ts';
 import type { Check } from '../../engine/checks/given.ts';
 import { type RandomRuns, randomRuns } from '../../engine/system/random-runs.ts';
 import type { AnySystem } from '../../engine/system/system.ts';
-import { Broken, BrokenRule } from '../../engine/checks/verdict.ts';
+import { Broken } from '../../engine/checks/verdict.ts';
 import { searchGuarantee } from '../guarantee/search-guarantee.ts';
 
 /**
@@ -39,8 +39,9 @@ export function passesAll(systems: () => Readonly<Record<string, AnySystem>>): C
         } catch (error) {
           // `Broken` is the test's report of a violation. The program is right, so the test is to blame.
           if (!(error instanceof Broken)) throw error;
+          const { evidence } = error.objection;
           const sentence = `False alarm: ${name} is right, but your ${error.message}`;
-          throw new BrokenRule('false alarm', sentence, error.evidence, false);
+          throw new Broken(sentence, { kind: 'wrong', name: 'false alarm', evidence });
         }
       }
     },

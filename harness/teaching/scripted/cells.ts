@@ -1,6 +1,6 @@
 // How a failure quotes the cell of a table that it contradicts. People change tables to see what happens, and without the
 // quote they would look for the mistake in their code.
-import { BadSchedule, Broken, BrokenRule } from '../../engine/checks/verdict.ts';
+import { BadSchedule, Broken } from '../../engine/checks/verdict.ts';
 import type { TableRow } from '../../engine/counterexample/story.ts';
 import { type Row, readTable } from './schedule.ts';
 
@@ -59,7 +59,7 @@ function withTableRow(error: unknown, table: string, row: Row, nth: number): unk
 
 function mayBeDueToTable(error: unknown): boolean {
   if (error instanceof BadSchedule) return error.trace !== undefined;
-  return error instanceof Broken && !(error instanceof BrokenRule) && !error.invariant;
+  return error instanceof Broken && !error.objection.name;
 }
 
 /** The table's row that was played in the `nth` place. A variant may have added rows before it. */

@@ -2,7 +2,7 @@
 // keeps a summary of the earlier ones, called the past. Each invariant judges one action against that past, so the same
 // code works for a simulated trace and in the model checker. `failCheck` reports a violation, also for protocol/.
 import { declareRules } from '../guarantee/rule-names.ts';
-import { Broken, BrokenRule } from '../../engine/checks/verdict.ts';
+import { Broken, type Objection } from '../../engine/checks/verdict.ts';
 import type { ProcessId } from '../../engine/simulator/process.ts';
 import { show } from '../../engine/simulator/show.ts';
 import type { Trace, TraceEvent } from '../../engine/simulator/trace.ts';
@@ -175,7 +175,7 @@ type BlamingViolation = NonNullable<ViolationBy<Action & { readonly isBlamed?: b
  */
 export function failCheck(
   broken: string | { readonly rule: string },
-  violation: BlamingViolation & Pick<Broken, 'where'>,
+  violation: BlamingViolation & Pick<Objection, 'where'>,
   action: Action,
   trace?: Trace,
   showDisk?: ShowDisk,
@@ -187,13 +187,12 @@ export function failCheck(
     .filter(({ index = -1 }) => index <= lastMark)
     .map(({ index = -1 }) => trace?.events[index]);
   const evidence = trace && { trace, at };
+  const what: Objection =
+    typeof broken === 'string'
+      ? { kind: 'unsafe', name: broken }
+      : { kind: 'wrong', name: broken.rule };
   const end: (text: string) => never = (text) => {
-    const error =
-      typeof broken === 'string'
-        ? new Broken(text, evidence, false, broken)
-        : new BrokenRule(broken.rule, text, evidence, false);
-    error.where = violation.where;
-    throw error;
+    throw new Broken(text, { ...what, evidence, where: violation.where });
   };
   // If a process contradicts itself after a restart, it may have forgotten something.
   const before = actions.find(({ by }) => by === action.by);

@@ -1,4 +1,4 @@
-import { Broken, UnmetExpectation } from '../../engine/checks/verdict.ts';
+import { Broken } from '../../engine/checks/verdict.ts';
 import type { Row } from './schedule.ts';
 
 /** Plays the rows of a table in a world of its own. */
@@ -29,7 +29,8 @@ export function playSideBySide(rows: readonly Row[], builders: readonly (() => R
         // something. Without a twin, the table is played alone, which throws if the failure is an ordinary one.
         const twin = playing.find(({ build }) => build === each.build);
         if (twin === each) playSideBySide(rows, [each.build]);
-        throw inRow(at, row, new UnmetExpectation(`${SHARED} ${error.message}`, error.evidence));
+        const { evidence } = error.objection;
+        throw inRow(at, row, new Broken(`${SHARED} ${error.message}`, { kind: 'wrong', evidence }));
       }
     }
   }

@@ -95,7 +95,7 @@ export class Interpreter<M extends Typed, S, C> {
       try {
         goesOn(parsed, parsed.play(run.settle().beginRow(), this.#rowFor(run, parsed, answers)));
       } catch (error) {
-        const isStuck = error instanceof Broken && error.stuck;
+        const isStuck = error instanceof Broken && error.objection.kind === 'stuck';
         if (!(error instanceof Impossible || (isStuck && skipsStuck))) throw error;
         isPlayed = false;
       }

@@ -2,7 +2,12 @@
 // come between, although a real message or crash doesn't wait. So a schedule that has waited for such a timer is played
 // again, and now some of its rows end at once, so that the next row comes first. Those runs are as possible as any
 // other, but a row's expectations don't fit them, so only the invariants judge them.
-import { BadSchedule, Broken, isObjection } from '../../../engine/checks/verdict.ts';
+import {
+  BadSchedule,
+  Broken,
+  isObjection,
+  type Objection,
+} from '../../../engine/checks/verdict.ts';
 import type { Simulation } from '../../../engine/simulator/simulation.ts';
 import type { Trace } from '../../../engine/simulator/trace.ts';
 
@@ -108,14 +113,14 @@ export function interruptDeferredWork<Run extends WaitingRun, Row>(
     try {
       check(run);
     } catch (error) {
-      if (error instanceof Broken) error.message += remarkOn(error, run.waits);
+      if (error instanceof Broken) error.message += remarkOn(error.objection, run.waits);
       throw error;
     }
   }
 }
 
 /** Says that the run was interrupted, because it may differ from the table that the attendee reads. */
-function remarkOn({ evidence }: Broken, { skipped }: Waits): string {
+function remarkOn({ evidence }: Objection, { skipped }: Waits): string {
   const broke = evidence?.at.at(-1);
   const before = skipped.filter(({ index }) => index <= (broke?.index ?? Infinity));
   const last = before.findLast(({ id }) => id === broke?.process) ?? before.at(-1);

@@ -1,6 +1,6 @@
 // The simulation that a protocol's verbs act on (see verbs.ts). It turns each new event into a fact, and has the
 // invariants and rules judge it. Between rows, `settle` also checks the obligations: what a process has to do soon.
-import { BrokenRule } from '../../../engine/checks/verdict.ts';
+import { Broken } from '../../../engine/checks/verdict.ts';
 import type { SimulationOptions } from '../../../engine/simulator/event-loop.ts';
 import type { Machine } from '../../../engine/simulator/machine.ts';
 import type { Process, ProcessId } from '../../../engine/simulator/process.ts';
@@ -219,9 +219,9 @@ export class Run<M extends Typed, S = unknown, C = unknown> extends Simulation {
         const at = [...shownBy, ...reasons].map(({ index }) => this.trace.at(index));
         const { trace } = this;
         const remark = remarkOnLateTimer(trace, fact.index, GRACE_MS, this.#rules.scriptedTimers);
-        const error = new BrokenRule(obligation.name, sentence + remark, { trace, at }, true);
-        error.where = debt?.where;
-        throw error;
+        const { name } = obligation;
+        const evidence = { trace, at };
+        throw new Broken(sentence + remark, { kind: 'stuck', name, evidence, where: debt?.where });
       }
     }
     return this;

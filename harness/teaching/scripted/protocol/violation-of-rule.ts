@@ -1,5 +1,5 @@
 import { readInvariantResult } from '../../../engine/checks/invariant-result.ts';
-import { type Broken, isAssertion, sentenceOf } from '../../../engine/checks/verdict.ts';
+import { isAssertion, type Objection, sentenceOf } from '../../../engine/checks/verdict.ts';
 import { checkLineIn } from '../../../engine/simulator/stack.ts';
 import type { Trace } from '../../../engine/simulator/trace.ts';
 import type { Fact, History, Rule, Typed } from './history.ts';
@@ -16,7 +16,7 @@ export function violationOfRule<M extends Typed, S>(
   next: S,
   trace?: Trace,
   name?: string,
-): (NonNullable<ReturnType<Rule<M, S>>> & Pick<Broken, 'where'>) | undefined {
+): (NonNullable<ReturnType<Rule<M, S>>> & Pick<Objection, 'where'>) | undefined {
   try {
     const result = rule(fact, history, next, trace);
     return result === undefined
