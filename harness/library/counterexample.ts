@@ -39,8 +39,9 @@ export function reportCounterexample(
   const schedule =
     failure.how === 'to do' || failure.ranAway ? [] : scheduleOf(check, failure, found);
   if (failure.trace) installFormatters(failure.trace);
-  const advice = [`${origin}.`, ...found.clues, ...adviceFor(system, found, run)].flatMap((text) =>
-    wrap(text, WIDTH - 2),
+  const began = run.date ? `, which began at ${run.date}` : '';
+  const advice = [`${origin}${began}.`, ...found.clues, ...adviceFor(system, found, run)].flatMap(
+    (text) => wrap(text, WIDTH - 2),
   );
   // The warnings are shortened here and then cleared, so that they aren't appended in full when the test ends.
   const warningLines = wrapInto(

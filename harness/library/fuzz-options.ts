@@ -33,6 +33,8 @@ export interface KeptRun {
   /** Whether it has faults throughout, or waits for long timeouts as such a run does. */
   readonly isStorm: boolean;
   readonly durationMs: number;
+  /** When the run begins, in ISO format. Only a run that was found at a mocked date has it. */
+  readonly date?: string;
   /** Without it, each HTTP response is one message that arrives whole or not at all, as up to version 0.3.0. */
   readonly splitsResponses?: boolean;
   /** Without it, PostgreSQL has whole milliseconds, and a write outside a transaction is one step, as up to version 0.5.0. */

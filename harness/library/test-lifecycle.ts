@@ -8,6 +8,7 @@ import { wrap } from '../engine/text/wrap.ts';
 import './barrier/exits.ts';
 import './barrier/file-writers.ts';
 import './barrier/sqlite.ts';
+import { restoreDateStandIn } from './stand-ins/mocked-date.ts';
 import { standInForProcess } from './stand-ins/process.ts';
 import { warnings, withWarnings } from './warnings.ts';
 import { withLoopWatchdog } from './watchdog.ts';
@@ -40,6 +41,7 @@ export function runExclusively<T extends object>(
   const begin = async () => {
     followOrigins(false);
     callersStack = frames;
+    restoreDateStandIn();
     undos.push(standInForProcess());
     return run((...more) => undos.push(...more));
   };

@@ -1,5 +1,6 @@
 import { serialize } from 'node:v8';
 import { NothingToJudge } from '../../engine/checks/nothing-to-judge.ts';
+import { showDate } from '../stand-ins/start-date.ts';
 import { BlockingThread, PATIENCE_S } from '../blocking-thread.ts';
 import { type Keeper, startKeeper } from '../keeper.ts';
 import { warnings } from '../warnings.ts';
@@ -13,6 +14,10 @@ import { unsimulatedIn } from './sql.ts';
  */
 export class Database {
   readonly url: string;
+  /** The date at which the clock stood while the schema and the seed ran. */
+  seededAtMs = NaN;
+  /** Finds that date, as the server writes it in any time zone. */
+  seedTime = /$^/;
   readonly #keeper: Keeper<KeeperReport>;
   readonly #thread: BlockingThread<Actions>;
   /**
@@ -48,6 +53,17 @@ export class Database {
       { driver, ...keeper.report } satisfies ThreadData,
       `PostgreSQL hasn't answered for ${PATIENCE_S} s. Look for a statement that never ends.`,
     );
+  }
+
+  /** Replaces the server's clock and its sources of chance. Until runs begin, the clock stands at `ms`. */
+  installStandIns(ms: number): void {
+    this.ask('installStandIns', ms);
+    this.seededAtMs = ms;
+    const days = [-1, 0, 1].map((nth) => showDate(ms + nth * 86_400_000).slice(0, 10));
+    const seconds = showDate(ms)
+      .slice(17)
+      .replace(/(\.000|0*)Z/, '');
+    this.seedTime = new RegExp(String.raw`(${days.join('|')}) \d\d:\d\d:${seconds}(?![.\d])`);
   }
 
   /**

@@ -9,7 +9,15 @@ import { running } from '../../engine/simulator/running.ts';
 import { messageOf } from '../../engine/simulator/show.ts';
 import { whereIn } from '../../engine/simulator/stack.ts';
 import { shorten } from '../../engine/text/wrap.ts';
-import { dateOf, EPOCH_MS, withDateAtEpoch } from '../stand-ins/stand-ins.ts';
+import { readMockedDate } from '../stand-ins/mocked-date.ts';
+import { dateOf, withStandingDate } from '../stand-ins/stand-ins.ts';
+import {
+  checkDateForServers,
+  EPOCH_MS,
+  isAboutStart,
+  showDate,
+  startMs,
+} from '../stand-ins/start-date.ts';
 import { TcpNetwork } from '../tcp/network.ts';
 import { withRoleCalls } from './created-roles.ts';
 import { Database } from './database.ts';
@@ -21,6 +29,7 @@ import { withStandIns } from './real/stand-ins.ts';
 import { DatabaseSessions } from './sessions.ts';
 import { checkKnown } from '../../engine/simulator/known-names.ts';
 import { runBetweenTests } from '../test-lifecycle.ts';
+import { warnings } from '../warnings.ts';
 
 /** SQL, or a function that connects to the new database at this URL. */
 type Setup = string | ((url: string) => unknown);
@@ -58,13 +67,15 @@ export async function postgres(
   divertDrivers(driver);
   const database = await Database.create(driver, url);
   try {
-    database.ask('installStandIns', EPOCH_MS);
     const setups = { schema, seed };
-    await runBetweenTests(() =>
-      url === undefined
+    await runBetweenTests(() => {
+      const dateMs = readMockedDate()?.ms ?? EPOCH_MS;
+      checkDateForServers(dateMs);
+      database.installStandIns(dateMs);
+      return url === undefined
         ? setUp(database, setups)
-        : withMigrationRole(driver, database.url, () => setUp(database, setups, withRoleCalls)),
-    );
+        : withMigrationRole(driver, database.url, () => setUp(database, setups, withRoleCalls));
+    });
     database.ask('takeSnapshot');
   } catch (error) {
     await database.stop();
@@ -81,6 +92,10 @@ export async function postgres(
       const sessions = DatabaseSessions.current;
       if (sessions === undefined)
         refuse("A real database can't be copied for model checking, so use fuzz.");
+      if (seed !== '' && !isAboutStart(database.seededAtMs))
+        warnings.add(
+          `Warning: the seed of postgres() ran at ${showDate(database.seededAtMs)}, but runs begin at ${showDate(startMs)}. If its rows depend on the date, call postgres() while that date is mocked.`,
+        );
       sessions.listen(this.#machine, database);
       TcpNetwork.current?.addStore(this.#machine, {
         port: USUAL_PORT,
@@ -107,7 +122,7 @@ async function setUp(
     // A function gets the simulation's clock, both in JavaScript and in its SQL. With the real one, a migration's
     // timestamps would lie in the future of every run.
     if (typeof setup === 'function')
-      await withDateAtEpoch(() =>
+      await withStandingDate(database.seededAtMs, () =>
         onlyReaching(database.url, setup, (sql) => withStandIns(rewrite(sql))),
       ).catch((error: unknown) => {
         const where = error instanceof Error && whereIn(error.stack);

@@ -12,7 +12,7 @@ import type { SimulationFeatures } from '../features.ts';
 import { type ServiceMessage, nextRequestId } from '../service.ts';
 import { firstFreeNumber, onConnection, serverOnConnection } from '../tcp/caption.ts';
 import { NOTICE_MS, Transport } from '../transport.ts';
-import { dateOf, EPOCH_MS } from '../stand-ins/stand-ins.ts';
+import { dateOf } from '../stand-ins/stand-ins.ts';
 import { type Database, warnOf } from './database.ts';
 import type { StatementOutcome } from './real/scheduler.ts';
 import { CANCELLED, IDLE_TOO_LONG, loginErrorWhileDown, SHUT_DOWN } from './server-errors.ts';
@@ -179,7 +179,10 @@ export class DatabaseSessions extends Transport<Exchange> {
     session.lastRun = exchange;
     const { parameters } = statementIn(statement.frames, new Map());
     warnOf(unsimulatedIn(statement.sql, parameters));
-    if (this.#hasSentSeedTime && parameters.some((each) => Date.parse(`${each}`) === EPOCH_MS))
+    if (
+      this.#hasSentSeedTime &&
+      parameters.some((each) => Date.parse(`${each}`) === database.seededAtMs)
+    )
       warnOf("microsecond in the seed's now() (insert such rows in a call)");
     const context = { settings, nowMs: dateOf(server), seed: server.random() };
     this.#report(database.ask('run', index, { ...statement, ...context }));
@@ -213,10 +216,10 @@ export class DatabaseSessions extends Transport<Exchange> {
   }
 
   #answer(exchange: Exchange, answer: readonly Frame[], type: string): void {
-    const { client, server } = exchange.session;
+    const { client, server, database } = exchange.session;
     exchange.state = 'answered';
     exchange.answer = answer;
-    this.#hasSentSeedTime ||= answer.some(({ body }) => SEED_TIME.test(body));
+    this.#hasSentSeedTime ||= answer.some(({ body }) => database.seedTime.test(body));
     const code = findError(answer)?.code ?? '';
     if (exchange.statement)
       this.#unknownNames.judge(exchange.statement.sql, code, {
@@ -369,8 +372,6 @@ function minorIf(statement: Statement | undefined): Pick<ServiceMessage, '$minor
 
 /** For this long, a write outside a transaction holds its locks, and no other session sees its rows. */
 const COMMIT_MS = 5;
-/** The epoch, as the server writes it in any time zone. */
-const SEED_TIME = /(2024-01-01|2023-12-31) \d\d:\d\d:00(?!\.)/;
 /** The SQLSTATE codes of a value that doesn't fit its type, or is missing. */
 const BAD_VALUE = /^(22|23502)/;
 /** PostgreSQL's default. A statement that has waited so long looks for a cycle, and gives way if it's in one. */

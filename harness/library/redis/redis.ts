@@ -5,7 +5,7 @@ import { IS_REAL_SERVER } from '../../engine/simulator/connection-faults.ts';
 import type { Machine } from '../../engine/simulator/machine.ts';
 import { Process, type ProcessId } from '../../engine/simulator/process.ts';
 import { running } from '../../engine/simulator/running.ts';
-import { EPOCH_MS } from '../stand-ins/stand-ins.ts';
+import { startMs } from '../stand-ins/start-date.ts';
 import { TcpNetwork } from '../tcp/network.ts';
 import { findRefusedName, mayBlock, SETS_REAL_DEADLINE, whyRefused } from './commands.ts';
 import { isFamiliar } from './dialect.ts';
@@ -50,7 +50,7 @@ export async function redis(
   if (!Array.isArray(seed) || !seed.every(Array.isArray))
     refuse("seed is a list of commands, as in redis({ seed: [['SET', 'stock', 5]] }).");
   const store = await RedisStore.create();
-  let seeded: Snapshot;
+  let seeded: Seeded;
   try {
     seeded = runSeed(store, seed.map(commandOf));
   } catch (error) {
@@ -68,8 +68,10 @@ export async function redis(
       const machine = running.host as Machine;
       if (network === undefined)
         refuse("A real Redis can't be copied for model checking, so use fuzz.");
-      if (instance?.network !== network)
-        instance = new RedisInstance(store, machine, network, persistence, seeded);
+      if (instance?.network !== network) {
+        if (seeded.atMs !== startMs) seeded = runSeed(store, seed.map(commandOf));
+        instance = new RedisInstance(store, machine, network, persistence, seeded.data);
+      }
       if (instance.machine !== machine) refuse(`${this.id} needs a call of redis() of its own.`);
       network.addStore(machine, { port: USUAL_PORT });
       instance.listen();
@@ -85,7 +87,14 @@ export async function redis(
   };
 }
 
-function runSeed(store: RedisStore, commands: readonly Command[]): Snapshot {
+/** The data of a seed. Its deadlines count from the date at which it ran, so each date needs its own. */
+interface Seeded {
+  readonly atMs: number;
+  readonly data: Snapshot;
+}
+
+function runSeed(store: RedisStore, commands: readonly Command[]): Seeded {
+  store.restore([]);
   for (const command of commands) {
     const name = nameCommand(command);
     const why =
@@ -93,14 +102,14 @@ function runSeed(store: RedisStore, commands: readonly Command[]): Snapshot {
         ? 'it only takes plain writes'
         : whyRefused(name, store.dialect);
     if (why) refuse(`The seed of redis() can't have ${name}: ${why}.`);
-    const reply = store.admin(store.inContext(command, contextOf(EPOCH_MS, 0)));
+    const reply = store.admin(store.inContext(command, contextOf(startMs, 0)));
     const hasRealDeadline =
-      !isFamiliar(name, store.dialect) && store.expire(EPOCH_MS).hasRealDeadline;
+      !isFamiliar(name, store.dialect) && store.expire(startMs).hasRealDeadline;
     const refused = hasRealDeadline ? name : findRefusedName(reply);
     if (refused) refuse(`The seed of redis() can't have ${refused}: ${SETS_REAL_DEADLINE}.`);
     plainValueOf(reply, 'The seed of redis()');
   }
-  return store.snapshot();
+  return { atMs: startMs, data: store.snapshot() };
 }
 
 function commandOf(words: Words): Command {

@@ -1,8 +1,7 @@
 // The part of the prelude (virtual-time.ts) that makes streams follow the virtual clock.
-import { EPOCH_MS } from '../stand-ins/stand-ins.ts';
 
-/** The earliest date of a delivery. It's about a day before the run, because XCLAIM can date one back. */
-const EARLIEST_MS = EPOCH_MS - 1e8;
+/** A delivery's date may lie this long before the run, which is about a day, because XCLAIM can date one back. */
+const BACKDATING_MS = 1e8;
 /** An XAUTOCLAIM that starts here finds nothing, so the server only checks its arguments. */
 const LAST_ID = '18446744073709551615-18446744073709551615';
 
@@ -34,7 +33,8 @@ export const STREAMS = `
     end
     return run(args)
   end
-  local function stamp(date) return digits(math.max(1, date - ${EARLIEST_MS}) * 1000) end
+  local earliest = tonumber(began) - ${BACKDATING_MS}
+  local function stamp(date) return digits(math.max(1, date - earliest) * 1000) end
   local function readRealClock()
     local time = real.call('TIME')
     return time[1] * 1000 + time[2] / 1000
@@ -42,7 +42,7 @@ export const STREAMS = `
   local function toVirtualIdle(idle, realNow)
     if idle <= 0 then return idle end
     local seconds = math.floor((realNow - idle) / 1000 + 0.5)
-    return seconds == 0 and now or math.max(0, now - seconds - ${EARLIEST_MS})
+    return seconds == 0 and now or math.max(0, now - seconds - earliest)
   end
   local function isIdle(entry, minIdle) return entry[3] < 0 or entry[3] >= minIdle end
   local function isDeleted(key, id) return #real.call('XRANGE', key, id, id) == 0 end

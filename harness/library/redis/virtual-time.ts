@@ -1,6 +1,7 @@
 // The Lua code that makes a real Redis follow the simulation's clock and seed. It stands before each of the user's
 // scripts, and replaces `redis.call` there. A plain command that depends on time or chance runs as a script, too, so
 // both get the same treatment.
+import { startMs } from '../stand-ins/start-date.ts';
 import { DEADLINES } from './deadlines.ts';
 import type { Dialect } from './dialect.ts';
 import { SCANS } from './scans.ts';
@@ -35,7 +36,7 @@ export const REAL_DEADLINE_COMMANDS = [
 /** `whole` is as strict as the server, for which `60.00`, `+60` and `060` are no integers. */
 const HELPERS = `
   local real = redis
-  local now, seed, paging, nowUs = string.match(table.remove(ARGV), '(%d+) (%d+) (%a+) (%d+)')
+  local now, seed, paging, nowUs, began = string.match(table.remove(ARGV), '(%d+) (%d+) (%a+) (%d+) (%d+)')
   local pagesScans = paging == 'true'
   local ALL = '100000000'
   now = tonumber(now)
@@ -153,8 +154,8 @@ export function inVirtualTime(script: string, dialect: Dialect): string {
 }
 
 /**
- * The last argument of such a script: the virtual date in ms, a seed between 0 and 1, whether scans have pages, and the
- * date in microseconds that `TIME` reports.
+ * The last argument of such a script: the virtual date in ms, a seed between 0 and 1, whether scans have pages, the
+ * date in microseconds that `TIME` reports, and the date at which the run began.
  */
 export function contextOf(
   nowMs: number,
@@ -162,7 +163,7 @@ export function contextOf(
   pagesScans = false,
   nowUs = nowMs * 1_000,
 ): string {
-  return `${nowMs} ${Math.floor(seed * 2 ** 31)} ${pagesScans} ${nowUs}`;
+  return `${nowMs} ${Math.floor(seed * 2 ** 31)} ${pagesScans} ${nowUs} ${startMs}`;
 }
 
 /**

@@ -1,13 +1,14 @@
 /** Other code can't tell that the library is there. */
 import { execFileSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
-import { expect, onTestFinished, test, vi } from 'vitest';
-import { runInProcess } from '../in-process.ts';
+import { expect, test } from 'vitest';
 
 /** The differences that remain, each with its reason. */
 const UNAVOIDABLE = [
   // Each simulated process has a value of its own, which takes a getter.
   /^process\.(pid|nextTick): hasGetter /,
+  // Tools that mock Date swap the native class and the stand-in, and a date's constructor has to follow.
+  /^Date\.prototype\.constructor: hasGetter /,
   // Only a proxy can stand in for a class, and newer versions of Node say so when they print the class itself.
   /^\S*(Date|[cC]ompressionStream|WebSocket|DatabaseSync)(\.prototype\.constructor)?: printed is Proxy\(/,
   // A stand-in that was `async` itself would add microtasks, and so change the order of a process's callbacks.
@@ -37,17 +38,4 @@ test('all globals and built-in modules look as in plain Node, before, during and
     invariant: [],
     after: [],
   });
-}, 60_000);
-
-test("vitest's mock of Date neither reaches a process, nor leaves anything behind", async () => {
-  onTestFinished(() => void vi.useRealTimers());
-  const years = new Set<number>();
-  const readYear = () => runInProcess(() => years.add(new Date().getUTCFullYear()));
-  vi.setSystemTime('1999-06-01');
-  await readYear();
-  expect(new Date().getUTCFullYear()).toBe(1999);
-  vi.useRealTimers();
-  expect(new Date().constructor).toBe(Date);
-  await readYear();
-  expect([...years]).toEqual([2024]);
 }, 60_000);

@@ -55,7 +55,7 @@ function inheritedKeys(parent: object | null): readonly string[] {
 function read({ owner, key }: Member): unknown {
   // The getters of a prototype are meant for its instances.
   const isPrototype = Object.hasOwn(owner, 'constructor') && owner.constructor?.prototype === owner;
-  if (isPrototype && findDescriptor(owner, key)?.get) return undefined;
+  if (isPrototype && key !== 'constructor' && findDescriptor(owner, key)?.get) return undefined;
   try {
     const value: unknown = Reflect.get(owner, key);
     if (value instanceof Promise) value.catch(() => {});

@@ -17,7 +17,8 @@ import type { Machine } from '../../engine/simulator/machine.ts';
 import { running } from '../../engine/simulator/running.ts';
 import { handlerResults } from '../../engine/simulator/thenable.ts';
 import { CODECS, codecStream, zlibStandIns } from './compression.ts';
-import { suspendMockedDate } from './mocked-date.ts';
+import { adoptDateStandIn, restoreDateStandIn } from './mocked-date.ts';
+import { startMs } from './start-date.ts';
 import { callbackReaders, promiseReaders } from './files.ts';
 import { outputStreams, outputWriters, writeToStream } from './output.ts';
 import { subtle } from './subtle.ts';
@@ -29,14 +30,15 @@ import { passwordHashes } from './password-hashes.ts';
  * of the process that calls it. Returns a function that switches them off.
  */
 export function standIn(): () => void {
-  if ('clock' in setTimeout)
-    refuse('fuzz has virtual time of its own, so call vi.useRealTimers() first.');
-  const resumeMock = suspendMockedDate();
+  // The fake timers of vitest, Jest and sinon have a clock, and those of node:test this name.
+  if ('clock' in setTimeout || setTimeout.name === 'bound #createTimer')
+    refuse(
+      'fuzz has virtual time of its own, so call vi.useRealTimers() first, or its like, and mock only Date or Date.now.',
+    );
   isOn = true;
   ticks.length = 0;
   return () => {
     isOn = false;
-    resumeMock();
   };
 }
 
@@ -54,30 +56,31 @@ let isOn = false;
 /** Whether the code that's running belongs to a process in `fuzz`. */
 export const isSimulated = (): boolean => isOn && running.handler !== '';
 const host = (): Machine => running.host as Machine;
-/** The date at which every run begins. It isn't 0, which much code takes for "never". */
-export const EPOCH_MS = Date.UTC(2024, 0);
 /** What `Date.now()` says on a machine. */
-export const dateOf = (machine: Machine): number => EPOCH_MS + Math.floor(machine.now());
-const now = (): number => (isSimulated() ? dateOf(host()) : EPOCH_MS);
+export const dateOf = (machine: Machine): number => startMs + Math.floor(machine.now());
+const now = (): number => (isSimulated() ? dateOf(host()) : standingMs()!);
 const monotonicMs = (): number => host().now() - host().clock.offsetMs;
 const randomBelow = (n: number): number => Math.floor(host().random() * n);
 
-/** Prepares a test outside any process. For `prepare` and all that it begins, `Date` stands still where runs begin. */
-export async function withDateAtEpoch(prepare: () => Promise<void>): Promise<void> {
-  const scope = new AsyncLocalStorage<boolean>();
-  epochScopes.add(scope);
+/** Prepares a test outside any process. For `prepare` and all that it begins, `Date` stands still at `ms`. */
+export async function withStandingDate(ms: number, prepare: () => Promise<void>): Promise<void> {
+  restoreDateStandIn();
+  const scope = new AsyncLocalStorage<number>();
+  dateScopes.add(scope);
   try {
-    await scope.run(true, prepare);
+    await scope.run(ms, prepare);
   } finally {
     // On Node 20, a storage slows every promise down until then.
     scope.disable();
-    epochScopes.delete(scope);
+    dateScopes.delete(scope);
   }
 }
 
-const epochScopes = new Set<AsyncLocalStorage<boolean>>();
+const dateScopes = new Set<AsyncLocalStorage<number>>();
+const standingMs = (): number | undefined =>
+  [...dateScopes].map((scope) => scope.getStore()).find((ms) => ms !== undefined);
 const hasVirtualDate = (): boolean =>
-  isSimulated() || (epochScopes.size > 0 && [...epochScopes].some((scope) => scope.getStore()));
+  isSimulated() || (dateScopes.size > 0 && standingMs() !== undefined);
 
 function queueOwnedMicrotask(call: TimerCallback, ...args: unknown[]): void {
   handlerResults.add(Promise.resolve().then(() => void call(...args)));
@@ -211,10 +214,11 @@ replaceClass<DateConstructor>(globalThis, 'Date', {
       : Reflect.construct(guarded, args, target),
   apply: (guarded) => (hasVirtualDate() ? new Date().toString() : guarded()),
 });
+adoptDateStandIn();
 const { timeOrigin } = performance;
 Object.defineProperty(performance, 'timeOrigin', {
   configurable: true,
-  get: () => (isSimulated() ? EPOCH_MS : timeOrigin),
+  get: () => (isSimulated() ? startMs : timeOrigin),
 });
 const { pid } = process;
 Object.defineProperty(process, 'pid', {

@@ -5,7 +5,7 @@ import { count } from '../../engine/simulator/show.ts';
 import type { Trace } from '../../engine/simulator/trace.ts';
 import { plural } from '../../engine/text/plural.ts';
 import { shorten, wrap } from '../../engine/text/wrap.ts';
-import { EPOCH_MS } from '../stand-ins/stand-ins.ts';
+import { startMs } from '../stand-ins/start-date.ts';
 import { abridge } from './abridge.ts';
 import { withConnectionClues } from './connection-clues.ts';
 import type { Exchanges } from './exchanges.ts';
@@ -132,7 +132,7 @@ function withDitto(row: RankedRow, rows: readonly RankedRow[]): RankedRow {
 /** Writes a timestamp as `@3230`, so that a deadline can be compared with the times of the rows. */
 function withShortDates(text: string): string {
   return text.replaceAll(/\b\d{13}\b/g, (digits) => {
-    const ms = Number(digits) - EPOCH_MS;
+    const ms = Number(digits) - startMs;
     return ms >= 0 && ms < DAY_MS ? `@${ms}` : digits;
   });
 }

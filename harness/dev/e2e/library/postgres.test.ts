@@ -397,6 +397,20 @@ describe.runIf(findPrograms())('the built library, if PostgreSQL is installed', 
     expect(log.mock.lastCall?.[0]).toMatch(/timeout in the function touch[^]*row-level security/);
   });
 
+  test('the seed and the runs get a mocked date, and a seed of another date gets a warning', async () => {
+    onTestFinished(() => void vi.useRealTimers());
+    vi.setSystemTime('1999-06-01');
+    const seed = 'insert into payouts default values';
+    const Dated = await library.postgres({ schema: SCHEMA, seed, url });
+    onTestFinished(Dated.stop);
+    const work: Work = async (pool) =>
+      (await pool.query('select at, extract(year from now())::int as year from payouts')).rows;
+    expect(await resultOf(work, Dated)).toEqual([{ at: new Date('1999-06-01'), year: 1999 }]);
+    expect(log.mock.lastCall?.[0]).not.toContain('the seed of postgres()');
+    await resultOf(work);
+    expect(log.mock.lastCall?.[0]).toContain('the seed of postgres() ran at 2024-01-01');
+  });
+
   test('a new connection has nothing of an earlier one', async () => {
     const work: Work = async (pool) => {
       const { rows } = await pool.query({

@@ -436,6 +436,28 @@ describe.runIf(hasRedis())('the built library, if Redis is installed', () => {
     expect([pending, tooEarly[1], claimed[1]]).toEqual([[[id, 'ada', 30_000, 1]], [], [id]]);
   });
 
+  test("a seed's deadlines and a stream's idle times follow a mocked date", async () => {
+    const Seeded = await library.redis({ seed: [['SET', 'lock', 1, 'EX', 60]] });
+    onTestFinished(Seeded.stop);
+    onTestFinished(() => void vi.useRealTimers());
+    let seen: unknown;
+    const work: Work = async (connect) => {
+      await script('XADD s * a 1; XGROUP CREATE s g 0; XREADGROUP GROUP g c STREAMS s >')(connect);
+      await sleep(20_000);
+      const redis = connect();
+      const [[id, , idleMs]] = await redis.xpending('s', 'g', '-', '+', 1);
+      const year = new Date(parseInt(id)).getUTCFullYear();
+      seen = [year, Math.round(idleMs / 10_000), await redis.pexpiretime('lock')];
+    };
+    for (const year of [2040, 1999]) {
+      vi.setSystemTime(`${year}-06-01`);
+      await library.fuzz(systemOf(work, {}, Seeded), ONCE);
+      expect(seen).toEqual([year, 2, Date.now() + 60_000]);
+    }
+    vi.setSystemTime(0);
+    expect(await failureText(resultOf(work))).toContain("can't begin at 1970-01-01");
+  });
+
   test('TIME tells apart the commands of one millisecond, even more than a thousand', async () => {
     const times: string[][] = await resultOf(async (connect) => {
       const redis = connect();

@@ -11,7 +11,14 @@ import { testBarrierUnderJest } from './barrier-jest.ts';
 import { NAME, projectWithScripts } from './packed-library.ts';
 
 /** What the table imports. */
-const PACKAGES = ['dequal@2.0.3', 'debug@4.4.3', 'pino@10.4.0', 'winston@3.19.0'];
+const PACKAGES = [
+  'dequal@2.0.3',
+  'debug@4.4.3',
+  'pino@10.4.0',
+  'sinon@22.1.0',
+  'timekeeper@2.3.1',
+  'winston@3.19.0',
+];
 
 /** Node's arguments for each runner, in a folder below the project. */
 const RUNNERS: Record<string, (hasLibrary: boolean) => readonly string[]> = {

@@ -46,5 +46,5 @@ function mocksOf(mocks) {
 export const runner = process.env.RUNNER;
 const loaded = await LOADERS[runner]();
 /** `mocks` is the runner's own `vi`, `jest` or `mock`. node:test has no `expect`. */
-export const { test, expect, mocks, spyOn, fakeTimers } = loaded;
+export const { test, expect, mocks, spyOn, fakeTimers, restoreMocks } = loaded;
 loaded.afterEach(() => void loaded.restoreMocks());

@@ -9,8 +9,10 @@ import { inspect } from 'node:util';
 import createDebug from 'debug';
 import { dequal } from 'dequal';
 import pino from 'pino';
+import sinon from 'sinon';
+import timekeeper from 'timekeeper';
 import winston from 'winston';
-import { expect, fakeTimers, runner, spyOn, test } from './runner.js';
+import { expect, fakeTimers, mocks, restoreMocks, runner, spyOn, test } from './runner.js';
 
 const sleep = (ms) => new Promise((resolve) => setTimeout(resolve, ms));
 const newFolder = () => fs.mkdtempSync(join(tmpdir(), 'test-'));
@@ -36,14 +38,13 @@ test('fake timers work between two runs', async () => {
   assert.equal(await inProcess(() => sleep(1).then(() => 'awake')), 'awake');
 });
 
-if (runner !== 'node:test')
-  test('a run under fake timers is refused', async () => {
-    fakeTimers.start();
-    await assertRefused(
-      inProcess(() => {}),
-      /fuzz has virtual time of its own/,
-    );
-  });
+test('a run under fake timers is refused', async () => {
+  fakeTimers.start();
+  await assertRefused(
+    inProcess(() => {}),
+    /fuzz has virtual time of its own/,
+  );
+});
 
 test('a spy on setTimeout sees the timer of a process, which still runs out', async () => {
   const spy = spyOn(globalThis, 'setTimeout');
@@ -59,6 +60,75 @@ test('ticks go on after a process has saved and restored process.nextTick', asyn
   });
   await new Promise((resolve) => process.nextTick(resolve));
 });
+
+// ── Mocked dates ─────────────────────────────────────────────────────────────────────────────────
+
+const now = Date.parse('2025-01-31T10:00:00Z');
+const TIMERS = ['Timeout', 'Interval', 'Immediate'].flatMap((name) => [
+  `set${name}`,
+  `clear${name}`,
+]);
+const doNotFake = [...TIMERS, 'hrtime', 'nextTick', 'performance', 'queueMicrotask'];
+/** Each runner's way to fake only the class. */
+const fakeDate = {
+  vitest: () => mocks.useFakeTimers({ now, toFake: ['Date'] }),
+  Jest: () => mocks.useFakeTimers({ now, doNotFake }),
+  'node:test': () => mocks.timers.enable({ now, apis: ['Date'] }),
+}[runner];
+const DATE_MOCKS = {
+  ...(runner === 'vitest' && { setSystemTime: () => mocks.setSystemTime(now) }),
+  "the runner's fake Date": fakeDate,
+  "the runner's stub of Date.now": () =>
+    expect ? mocks.spyOn(Date, 'now').mockReturnValue(now) : mocks.method(Date, 'now', () => now),
+  "sinon's fake Date": () => sinon.useFakeTimers({ now, toFake: ['Date'] }),
+  "sinon's stub of Date.now": () => sinon.stub(Date, 'now').returns(now),
+  'timekeeper.freeze': () => timekeeper.freeze(now),
+  'timekeeper.travel': () => timekeeper.travel(now),
+};
+const today = () => new Date(Date.now()).toISOString().slice(0, 10);
+
+async function withMockedDate(mock, work) {
+  try {
+    mock();
+    await work();
+  } finally {
+    restoreMocks();
+    sinon.restore();
+    if (timekeeper.isKeepingTime()) timekeeper.reset();
+  }
+}
+
+for (const [name, mock] of Object.entries(DATE_MOCKS))
+  test(`a process sees the date of ${name}, which leaves nothing behind`, async () => {
+    await withMockedDate(mock, async () => {
+      assert.deepEqual([await inProcess(today), today()], ['2025-01-31', '2025-01-31']);
+    });
+    assert.equal(new Date().constructor, Date);
+    assert.equal(dequal(new Date(1), new Date(2)), false);
+    assert.notEqual(await inProcess(today), '2025-01-31');
+  });
+
+test('a fake date equals one that was made earlier', () => {
+  const earlier = new Date(now);
+  return withMockedDate(fakeDate, () => assert.ok(dequal(new Date(), earlier)));
+});
+
+test('sinon stubs the class Date, in the test and in a process', () => {
+  const fixed = new Date(now);
+  return withMockedDate(
+    () => sinon.stub(globalThis, 'Date').returns(fixed),
+    async () => {
+      assert.equal(new Date(), fixed);
+      assert.equal(await inProcess(() => new Date().getUTCFullYear()), 2025);
+    },
+  );
+});
+
+test('sinon spies on the class Date', () =>
+  withMockedDate(
+    () => sinon.spy(globalThis, 'Date'),
+    () => assert.deepEqual([new Date(5).getTime(), Date.calledWith(5)], [5, true]),
+  ));
 
 // ── Loggers ──────────────────────────────────────────────────────────────────────────────────────
 
