@@ -2,7 +2,7 @@
 // store this to know it after a restart.
 import type { Verdict } from '../../engine/checks/verdict.ts';
 
-export interface Progress {
+export interface AttendeeProgress {
   /** A digest of the person's secret key. */
   readonly who: string;
   readonly name: string;
@@ -27,12 +27,12 @@ export interface Progress {
 
 /** Where a room keeps its people's progress: what the last room has left, and how to replace that. */
 export interface ProgressStore {
-  readonly stored?: readonly Progress[] | undefined;
-  store(all: readonly Progress[]): void;
+  readonly stored?: readonly AttendeeProgress[] | undefined;
+  store(all: readonly AttendeeProgress[]): void;
 }
 
 /** Checks an entry from the disk, where it may be damaged. */
-export function isProgress(value: Partial<Progress> | null): boolean {
+export function isProgress(value: Partial<AttendeeProgress> | null): boolean {
   const { who, name, seenAt, workedAt, at, askedAt = 0, points } = value ?? {};
   const numbers = [seenAt, workedAt, askedAt, at === undefined ? 0 : at?.since];
   return (

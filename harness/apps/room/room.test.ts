@@ -5,7 +5,7 @@ import { exercises, findExercise } from '../../workspace/exercises/catalog.ts';
 import { guaranteeTable } from '../../workspace/exercises/guarantee-table.ts';
 import { knownFailures } from '../../workspace/exercises/known-failures.ts';
 import { knownMistakes } from '../../workspace/exercises/known-mistakes.ts';
-import { isProgress, type Progress } from './progress.ts';
+import { isProgress, type AttendeeProgress } from './progress.ts';
 import { Room } from './room.ts';
 import { shareOfGreen } from './seat.ts';
 import { stuckTogether } from './stuck-together.ts';
@@ -53,7 +53,7 @@ function startRoom(): void {
     taught: [],
   };
   room = new Room(exercises(), day, undefined, {
-    stored: (JSON.parse(file) as Progress[]).filter(isProgress),
+    stored: (JSON.parse(file) as AttendeeProgress[]).filter(isProgress),
     store: (all) => (file = JSON.stringify(all)),
   });
 }

@@ -9,7 +9,7 @@ import type { Exercise } from '../../workspace/exercises/catalog.ts';
 import { type GuaranteeRow, guaranteeTable } from '../../workspace/exercises/guarantee-table.ts';
 import { focusOf, isRed } from '../../workspace/runner/focus.ts';
 import { digestOfKey, Names } from './names.ts';
-import type { Progress, ProgressStore } from './progress.ts';
+import type { AttendeeProgress, ProgressStore } from './progress.ts';
 import { NIGHT_MS } from './day/morning.ts';
 import type { Day } from './day/day.ts';
 
@@ -19,7 +19,7 @@ export interface CheckedExercise extends Exercise {
 }
 
 /** Somebody in the room, or a pair at one laptop. */
-export interface Person extends Progress {
+export interface Person extends AttendeeProgress {
   readonly report: RoomReport;
 }
 
@@ -34,7 +34,7 @@ export class Room {
   readonly #names: Names;
   readonly #disk: ProgressStore;
   /** The people of the last room who haven't reported to this one yet, by their digests. */
-  readonly #expected: Map<string, Progress>;
+  readonly #expected: Map<string, AttendeeProgress>;
   #storedAt = -Infinity;
 
   constructor(
@@ -57,8 +57,8 @@ export class Room {
   }
 
   /** Everybody in the room, and those who were here earlier today but haven't been back since a restart. */
-  get attendance(): readonly Progress[] {
-    const isOfToday = ({ seenAt }: Progress) => this.day.now() - seenAt < NIGHT_MS;
+  get attendance(): readonly AttendeeProgress[] {
+    const isOfToday = ({ seenAt }: AttendeeProgress) => this.day.now() - seenAt < NIGHT_MS;
     return [...this.people, ...[...this.#expected.values()].filter(isOfToday)];
   }
 
@@ -202,7 +202,7 @@ export class Room {
     this.#storedAt = this.day.now();
   }
 
-  #isAway({ seenAt }: Progress): boolean {
+  #isAway({ seenAt }: AttendeeProgress): boolean {
     return this.day.now() - seenAt > AWAY_MS;
   }
 
@@ -237,7 +237,7 @@ export function codeVersionOf({ shown }: RoomReport): string | undefined {
 }
 
 /** The part of somebody's progress that's stored as soon as it changes. */
-function describeNews({ points, askedAt, isHelped, at }: Progress): string {
+function describeNews({ points, askedAt, isHelped, at }: AttendeeProgress): string {
   return JSON.stringify([points, askedAt, isHelped, at?.id]);
 }
 

@@ -5,8 +5,12 @@ import { ROOT } from '../../workspace/system/paths.js';
 import { read } from '../verify/files.ts';
 
 // A reader who meets a name, or searches for it, should find one thing. compat/ is left out, because its job is to
-// declare released names a second time.
+// declare released names a second time. So are the files that a test loads in place of another module.
 
+const STAND_INS = new Set([
+  'dev/checks/grade/stubs.ts',
+  'dev/e2e/library/ordinary/without-library.js',
+]);
 const EXPORTED_TYPE = /(?<=^export (?:abstract )?(?:interface|type|class) )\w+/gm;
 const EXPORTED_FUNCTION =
   /(?<=^export (?:async )?function\*? )\w+|(?<=^export const )\w+(?=(?:: [^=\n]+)? =\s+(?:async )?[(<])/gm;
@@ -31,6 +35,7 @@ function findRepeatedNames(declaration: RegExp): Record<string, readonly string[
   const files = readdirSync(join(ROOT, 'harness'), { recursive: true, encoding: 'utf8' })
     .map((file) => file.replaceAll('\\', '/'))
     .filter((file) => /(?<!\.test)\.[jt]s$/.test(file) && !file.startsWith('compat/'))
+    .filter((file) => !STAND_INS.has(file))
     .toSorted();
   const filesByName = new Map<string, readonly string[]>();
   for (const file of files)
