@@ -13,7 +13,7 @@ export function upgradeNotice(/** @type {string} */ root) {
   const updates = [...textOf(join(root, '.git/logs/HEAD')).matchAll(UPDATE_IN_REFLOG)];
   const noticedFile = join(root, NOTICED);
   const noticed = textOf(noticedFile);
-  const now = versionOf(root);
+  const now = readKataVersion(root);
   if (updates.length === 0 || now === undefined || noticed === now) return [];
   const versionsBefore = updates.map(([, commit]) =>
     versionIn(gitKnows(root, 'show', `${commit}:package.json`) ?? ''),
@@ -26,7 +26,7 @@ export function upgradeNotice(/** @type {string} */ root) {
 }
 
 /** The version of the kata in a checkout, such as `0.15.0`. */
-export function versionOf(/** @type {string} */ root) {
+export function readKataVersion(/** @type {string} */ root) {
   return versionIn(textOf(join(root, 'package.json')));
 }
 

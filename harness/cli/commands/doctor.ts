@@ -10,7 +10,7 @@ import { exercisesAndOutages } from '../../workspace/exercises/catalog.ts';
 import { troubleWithFile } from '../../workspace/exercises/attempt-file.ts';
 import { distrustOf } from '../../base/git.js';
 import { countPackages, missingPackages, otherInstaller } from '../../base/packages.js';
-import { versionOf } from '../../updater/upgrade-notice.js';
+import { readKataVersion } from '../../updater/upgrade-notice.js';
 import { HALFWAY, reasonToUpdate } from '../new-version.ts';
 import { watcherOf } from '../../workspace/system/watch-file.ts';
 import { findChromium } from '../../workspace/system/find-chromium.ts';
@@ -86,7 +86,7 @@ function installer(): readonly Finding[] {
 
 function version(): Finding {
   const what = 'version';
-  const says = versionOf(ROOT) ?? 'package.json names none';
+  const says = readKataVersion(ROOT) ?? 'package.json names none';
   const reason = reasonToUpdate();
   if (reason === undefined) return { what, mark: '✓', says };
   const mark = reason === HALFWAY ? '✗' : '·';
