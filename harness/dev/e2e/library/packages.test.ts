@@ -3,7 +3,6 @@
  * The packages in the manual's table, in their default configurations. Each test only says where its peer is, and gives
  * an SDK dummy credentials. The manual's examples that need such packages run here, too.
  */
-import { readFileSync } from 'node:fs';
 import { createServer, type RequestListener } from 'node:http';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
@@ -12,27 +11,20 @@ import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
 import { remove } from '../../../base/platform/files.js';
 import type * as Library from '../../../library/index.ts';
 import { findPrograms } from '../../../library/postgres/real/server.ts';
-import { ROOT } from '../../../workspace/system/paths.js';
 import { expectShown } from '../../checks/shown-output.ts';
 import {
   blocksOf,
   counterexampleIn,
   NAME,
+  pageOf,
   projectWithScripts,
   runVitest,
+  testedPackages,
 } from './packed-library.ts';
 import type { Folder } from '../setup/small-kata.ts';
 import { hasRedis } from '../../verify/installed.ts';
 
-const pageOf = (name: string) => readFileSync(join(ROOT, 'docs/library', name), 'utf8');
-const inOneLine = (screen: string) => screen.replaceAll(/\s+/g, ' ');
-
-/** Each row of the table has a name, and its packages with the versions that are tested. */
-const TABLE = new Map(
-  [...pageOf('README.md').matchAll(/^\| (.+?) \| (`.+?`) \|/gm)].map(
-    ([, name = '', packages = '']) => [name, packages.replaceAll('`', '').split(', ')],
-  ),
-);
+const TABLE = testedPackages();
 
 let project: Folder;
 let load: (name: string) => any;
@@ -45,7 +37,6 @@ beforeAll(async () => {
     ...[...TABLE.values()].flat(),
     'reflect-metadata@0.2.2',
     'rxjs@7.8.2',
-    'jest@30.5.2',
   );
   vi.stubEnv('AWS_EC2_METADATA_DISABLED', 'true');
   for (const name of ['AWS_CONFIG_FILE', 'AWS_SHARED_CREDENTIALS_FILE'])
@@ -294,8 +285,7 @@ test.runIf(findPrograms()).each([{}, { prepare: false }, { ssl: 'require' }])(
 );
 
 describe('the manual', () => {
-  const [, billing = '', shop = '', example = '', failure = ''] =
-    blocksOf('docs/library/README.md');
+  const [, billing = '', shop = '', example = ''] = blocksOf('docs/library/README.md');
 
   test('shows what its first example prints, before and after the fix', () => {
     project.write({ 'billing.js': billing, 'shop.js': shop, 'billing.test.js': example });
@@ -321,23 +311,4 @@ describe('the manual', () => {
       expect(runVitest(project, 'mail.test.js')).toMatch(/Tests +1 passed/);
     },
   );
-
-  test('has a command with which Jest finds the same counterexample', () => {
-    const [command = ''] = /^node .*jest.*$/m.exec(pageOf('reference.md')) ?? [];
-    const underJest = example
-      .replace(
-        /^import .* 'vitest';$/m,
-        "import { setTimeout as sleep } from 'node:timers/promises';",
-      )
-      .replace(/^test\((.*), \{ timeout: (\w+) \},([^]*)\);$/m, 'test($1, $3, $2);')
-      // This timer would be a real one, if Jest had imported it before the library.
-      .replace('await pay(order);', '$& await sleep(1);');
-    project.write({ 'billing.js': billing, 'shop.js': shop, 'jest.test.js': underJest });
-    const printed = project.run(
-      process.execPath,
-      [...command.split(' ').slice(1), '--testPathPatterns=jest.test'],
-      { NO_COLOR: '1' },
-    );
-    expect(printed).toContain(inOneLine(failure));
-  });
 });

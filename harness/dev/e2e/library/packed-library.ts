@@ -60,6 +60,19 @@ export function blocksOf(page: string): readonly string[] {
   return [...text.matchAll(/^```\w+\n([^]*?)\n```$/gm)].map(([, block = '']) => block);
 }
 
+/** The text of a page in docs/library/. */
+export function pageOf(name: string): string {
+  return readFileSync(join(ROOT, 'docs/library', name), 'utf8');
+}
+
+/** The manual's table of packages: the name of each row, and its packages with the versions that are tested. */
+export function testedPackages(): ReadonlyMap<string, readonly string[]> {
+  const rows = [...pageOf('README.md').matchAll(/^\| (.+?) \| (`.+?`) \|/gm)];
+  return new Map(
+    rows.map(([, name = '', packages = '']) => [name, packages.replaceAll('`', '').split(', ')]),
+  );
+}
+
 function emptyProject(): Folder {
   const project = new Folder(realPath(mkdtempSync(join(tmpdir(), 'my project '))));
   return project.write({ 'package.json': '{ "type": "module" }' });

@@ -8,7 +8,7 @@ import { sampleOf } from '../../checks/sample.ts';
 import { outsideOfVitest } from '../command.ts';
 import type { Folder } from '../setup/small-kata.ts';
 import { testBarrierUnderJest } from './barrier-jest.ts';
-import { NAME, projectWithScripts } from './packed-library.ts';
+import { blocksOf, NAME, pageOf, projectWithScripts, testedPackages } from './packed-library.ts';
 
 /** What the table imports. */
 const PACKAGES = [
@@ -37,7 +37,8 @@ const HANG_MS = 300_000;
 
 let project: Folder;
 beforeAll(async () => {
-  project = await projectWithScripts('jest@30.5.2', ...PACKAGES);
+  const ofFirstExample = ['Express', 'axios'].flatMap((row) => testedPackages().get(row) ?? []);
+  project = await projectWithScripts('jest@30.5.2', ...ofFirstExample, ...PACKAGES);
 });
 afterAll(() => remove(project.root));
 
@@ -67,4 +68,25 @@ describe.for(sampleOf(['with-library', 'without-library'], (_, nth) => nth === 0
 
 describe('the barrier under Jest', () => {
   testBarrierUnderJest(() => project);
+});
+
+test("the manual's command lets Jest find the first example's counterexample", () => {
+  const [, billing = '', shop = '', example = '', failure = ''] =
+    blocksOf('docs/library/README.md');
+  const [command = ''] = /^node .*jest.*$/m.exec(pageOf('reference.md')) ?? [];
+  const underJest = example
+    .replace(
+      /^import .* 'vitest';$/m,
+      "import { setTimeout as sleep } from 'node:timers/promises';",
+    )
+    .replace(/^test\((.*), \{ timeout: (\w+) \},([^]*)\);$/m, 'test($1, $3, $2);')
+    // This timer would be a real one, if Jest had imported it before the library.
+    .replace('await pay(order);', '$& await sleep(1);');
+  project.write({ 'billing.js': billing, 'shop.js': shop, 'jest.test.js': underJest });
+  const printed = project.run(
+    process.execPath,
+    [...command.split(' ').slice(1), '--testPathPatterns=jest.test'],
+    { NO_COLOR: '1' },
+  );
+  expect(printed).toContain(failure.replaceAll(/\s+/g, ' '));
 });
