@@ -1,5 +1,6 @@
 // The built library under each test runner. One process per runner plays the whole table in ordinary/table.js.
 import { spawnSync } from 'node:child_process';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { copy, remove } from '../../../base/platform/files.js';
@@ -49,18 +50,15 @@ describe.for(sampleOf(['with-library', 'without-library'], (_, nth) => nth === 0
     const source = join(ROOT, 'harness/dev/e2e/library/ordinary');
     copy(join(project.root, 'package.json'), join(cwd, 'package.json'));
     copy(join(source, 'table.js'), join(cwd, 'table.test.js'));
-    copy(join(source, 'runner.js'), join(cwd, 'runner.js'));
-    copy(join(source, `${kind}.js`), join(cwd, 'with-library.js'));
-    const { status, stdout, stderr } = spawnSync(
-      process.execPath,
-      argumentsFor(kind === 'with-library'),
-      {
-        cwd,
-        encoding: 'utf8',
-        timeout: HANG_MS,
-        env: { ...outsideOfVitest(), RUNNER: runner, NO_COLOR: '1' },
-      },
-    );
+    for (const name of ['runner.js', 'in-process.js']) copy(join(source, name), join(cwd, name));
+    const hasLibrary = kind === 'with-library';
+    writeFileSync(join(cwd, 'library.js'), hasLibrary ? `export * from '${NAME}';` : 'export {};');
+    const { status, stdout, stderr } = spawnSync(process.execPath, argumentsFor(hasLibrary), {
+      cwd,
+      encoding: 'utf8',
+      timeout: HANG_MS,
+      env: { ...outsideOfVitest(), RUNNER: runner, NO_COLOR: '1' },
+    });
     expect(status, stdout + stderr).toBe(0);
     expect(stdout + stderr).toMatch(/Tests:? +\d\d+ passed|pass \d\d/);
   });
