@@ -10,6 +10,7 @@ import type { RecordedCall } from './code-listing/recording.ts';
 import { suspectSizes } from './code-listing/suspect-lines.ts';
 import { packOverview } from './overview.ts';
 import { type StoryLayout, proseWidth, renderStory, WIDTH } from './render.ts';
+import { turnLines } from './turn-list.ts';
 import type { WindowSize } from './window-size.ts';
 import type { Detail, Story } from './story.ts';
 
@@ -172,13 +173,16 @@ class LayoutBuilder {
   /**
    * Offers the turns all free lines, because they tell the run by themselves. That includes the blank line above each
    * paragraph, which `fitStory` drops if the story gets too long. Long turns are cut to leave `codeHeight` lines for the
-   * code, but none is left out for it.
+   * code, but none is left out for it, and the marked ones stay whole.
    */
   addTurns(codeHeight: number): void {
-    if (!this.#story.turns) return;
+    const list = this.#story.turns;
+    if (!list) return;
     const free = this.#freeLines(this.layout) + this.layout.details.length;
-    // The turns have a title, and both they and the code have a blank line above them.
-    const least = this.#story.turns.turns.length + 1;
+    const marked = list.turns.filter(({ isMarked }) => isMarked);
+    const titleAndMarked = turnLines({ ...list, turns: marked }, { ...this.#size, rows: Infinity });
+    const least = titleAndMarked.length + list.turns.length - marked.length;
+    // Both the turns and the code have a blank line above them.
     const besideCode = this.#freeLines(this.layout) - codeHeight - 2;
     const turnHeight = codeHeight > 0 ? Math.min(free, Math.max(least, besideCode)) : free;
     // People's notes come before the diagram, but not before the code.

@@ -40,7 +40,7 @@ export interface TurnList {
 }
 
 /**
- * Writes the list. If it doesn't fit, long turns are cut to one line, from the top, and only then are turns left out.
+ * Writes the list. If it doesn't fit, long turns are cut to one line, the marked ones last, and only then are turns left out.
  * Turns get their full text as long as that adds no more than `noteHeight` lines in all.
  */
 export function turnLines(
@@ -64,8 +64,10 @@ export function turnLines(
     if (full && items.with(nth, full).flat().length <= fullHeight) items[nth] = full;
   }
   const fits = () => title.length + items.flat().length <= rows;
-  for (const [nth, { text }] of turns.entries())
-    if (!fits()) items[nth] = [shorten(numberOf(nth) + text, columns - 1)];
+  for (const isSpared of [false, true])
+    for (const [nth, { text, isMarked }] of turns.entries())
+      if (isMarked === isSpared && !fits())
+        items[nth] = [shorten(numberOf(nth) + text, columns - 1)];
   if (fits()) return [...title, ...items.flat()];
   const kept = items.slice(0, Math.max(0, rows - title.length - 1)).flat();
   return [...title, ...kept, `${HANGING}… and ${plural(turns.length - kept.length, 'more turn')}`];
