@@ -33,7 +33,7 @@ export function standIn(): () => void {
   // The fake timers of vitest, Jest and sinon have a clock, and those of node:test this name.
   if ('clock' in setTimeout || setTimeout.name === 'bound #createTimer')
     refuse(
-      'fuzz has virtual time of its own, so call vi.useRealTimers() first, or its like, and mock only Date or Date.now.',
+      "fuzz has virtual time of its own, so leave the timers real. To keep a mocked date, fake only that, as vi.useFakeTimers({ toFake: ['Date'] }) does.",
     );
   isOn = true;
   ticks.length = 0;
