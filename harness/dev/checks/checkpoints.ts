@@ -73,7 +73,7 @@ const NO_PROMISES = [
   /^(When|If) `[\w-]+` is red,/,
   /`[\w-]+` (demands|uses) |(look at|From|while) `[\w-]+`(?! is| are)/g,
   // These are about a Raft that was carried into project 22, and not about a step of its solution.
-  /^Levels? [\d and]+ (is|are) then green/,
+  /^(Level \d+ is|`npm test 22 \d+` and `npm test 22 \d+` are) then green/,
   // A project lists its levels.
   /^- \*\*`[\w-]+`\*\*:|\| \d+ `[\w-]+`/g,
 ];

@@ -19,11 +19,13 @@ import { runWithWrites } from './stalls-with-writes.ts';
 /** About twice as long as the lab, to see whether the trouble lasts. */
 const RUN_MS = 20_000;
 const SAMPLE_EVERY = 211;
-/** With these cuts, PreVote's stall is real, but plain Raft does worse than the lab suggests. None is in CI's sample. */
+/** With these cuts, PreVote's stall is real, but plain Raft does badly too. None is in CI's sample. */
 const BAD_WITHOUT_PREVOTE_TOO = [
   's1-s2,s1-s3,s1-s4,s1-s5,s2-s3,s2-s4,s3-s5',
   's1-s2,s1-s3,s1-s5,s2-s3,s2-s4,s3-s4,s4-s5',
   's1-s2,s1-s3,s1-s4,s1-s5,s2-s3,s2-s4,s3-s4,s4-s5',
+  's1-s3,s1-s4,s2-s3,s2-s4,s2-s5,s3-s4,s4-s5',
+  's1-s3,s1-s5,s2-s3,s2-s4,s2-s5,s3-s5,s4-s5',
   's1-s2,s1-s4,s2-s3,s2-s4,s3-s4,s3-s5,s4-s5',
 ];
 
@@ -69,7 +71,7 @@ describe.runIf(isAsked('07') || isAsked('11'))('with real replication', () => {
     expect(listUnconfirmed(id, (settings) => runFullRaft(settings).confirmed === 0)).toEqual([]);
   });
 
-  test('plain Raft confirms over a fifth of the writes where PreVote makes things worse', () => {
+  test('plain Raft confirms over a fifth of the writes where PreVote alone stalls', () => {
     const unconfirmed = listUnconfirmed(
       'worse',
       (settings) => runFullRaft({ ...settings, preVote: false }).confirmed > 0.2,
