@@ -1,5 +1,5 @@
 // Adapts the imports of the tests and labs that people wrote for 0.14.0, where finding a moved file isn't enough.
-import { existsSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve, sep } from 'node:path';
 import { ROOT } from '../workspace/system/paths.js';
 import { findFormerCheck } from './moved-paths.js';
@@ -33,7 +33,7 @@ const IMPORT = /\bimport\s*\{([^}]*)\}\s*from\s*['"]([^'"]*\/cap-lab)(?:\.[jt]s)
 
 /** The stub of exercise 08 had its given report, so imports of those names from an answer are led to checks/report.ts. */
 function withMovedReport(/** @type {string} */ code, /** @type {string} */ file) {
-  if (!code.includes('/cap-lab') || !existsSync(REPORT)) return code;
+  if (!code.includes('/cap-lab') || !hasReportMoved()) return code;
   return code.replaceAll(IMPORT, (statement, /** @type {string} */ list, source) => {
     const names = list.split(',');
     const moved = names.filter((name) => MOVED_NAME.test(name));
@@ -41,6 +41,11 @@ function withMovedReport(/** @type {string} */ code, /** @type {string} */ file)
     const rest = statement.replace(list, names.filter((name) => !moved.includes(name)).join());
     return `import {${moved.join()}} from ${specifierOf(REPORT, file)}; ${rest}`;
   });
+}
+
+/** Somebody may have kept an older copy of exercise 08, whose file of that name only checks the answer's report. */
+function hasReportMoved() {
+  return existsSync(REPORT) && readFileSync(REPORT, 'utf8').includes('export function report(');
 }
 
 /** The quoted path by which `importer` imports a file. */
