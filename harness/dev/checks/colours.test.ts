@@ -23,7 +23,7 @@ const sources = [...pathsIn('harness', 'slides/player'), 'slides/style.css']
 
 const COLOUR = new RegExp(
   [
-    /(?<![\w.&])#(?:[\da-f]{3,4}|[\da-f]{6}|[\da-f]{8})(?![\w(-]| \{)/,
+    /(?<![\w.&}])#(?:[\da-f]{3,4}|[\da-f]{6}|[\da-f]{8})(?![\w(-]| \{)/,
     /(?<![\w.])(?:rgba?|hsla?|hwb|oklab|oklch)\([\d.][^)]*\)/,
     /(?<=(?:color|background|fill|stroke|border|outline|shadow|--\w)[\w-]*(?:: (?:[\w.]+ )*|="))(?:white|black|gr[ae]y|silver|red|green|blue|yellow|orange|purple)\b/,
   ]
@@ -41,7 +41,7 @@ test.each([
   ['a { color: #0a5dc2; box-shadow: 0 0 2px #0004; }', ['#0a5dc2', '#0004']],
   ['<path fill="white" stroke="rgb(0 0 0)"/>', ['white', 'rgb(0 0 0)']],
   ['a { border: 1px solid red; white-space: pre; }', ['red']],
-  ['#face { color: var(--ink); } this.#add(1); &#160;', []],
+  ['#face { color: var(--ink); } this.#add(1); &#160; {page}#0140', []],
 ])('the colours in %s are %j', (text, colours) => {
   expect(coloursIn(text)).toEqual(colours);
 });
