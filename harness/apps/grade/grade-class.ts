@@ -19,7 +19,7 @@ import { checkedPrivatePoints } from './judging/private-grades.ts';
 import { checkSeed } from './judging/seed.ts';
 import { applyCorrections, deductPenalties, warnOfMissedCap } from './marks/corrections.ts';
 import type { Comparison, Correction, DoubtedDecision, FoundClass } from './marks/decisions.ts';
-import { codePointsOf, countQuizzes, uncountQuizzes } from './marks/scores.ts';
+import { countQuizzes, testedPointsOf, uncountQuizzes } from './marks/scores.ts';
 import { type Results, selectPart } from './parts.ts';
 import type { ChosenCandidates, QuestionSubject } from './questions/answers.ts';
 import { applyAnswers } from './questions/choices.ts';
@@ -172,8 +172,7 @@ function withDoubts(
   const missed = [...gone, ...comparison.givenUp.filter(isTheirs)].map(({ id }) => id);
   const isDispelled = ({ id, unlessTested }: DoubtedDecision) =>
     person.exercises.some(
-      (it) =>
-        it.id === id && isThere(it) && (it.changed?.from ?? codePointsOf(it)) === unlessTested,
+      (it) => it.id === id && isThere(it) && testedPointsOf(it) === unlessTested,
     );
   const others = doubts.filter(
     (it) => isTheirs(it) && !isDispelled(it) && !(it.isAboutEarlier && missed.includes(it.id)),

@@ -6,7 +6,7 @@ import { readUntrustedAttempt } from '../../../workspace/runner/load-result.ts';
 import { groupedBy } from '../hand-ins/work.ts';
 import { type ExerciseGrade, hasMark, isThere } from '../judging/grade-checkout.ts';
 import type { Comparison, Decisions, JudgedClass } from '../marks/decisions.ts';
-import { codePointsOf } from '../marks/scores.ts';
+import { codePointsOf, testedPointsOf } from '../marks/scores.ts';
 import { questionKey } from '../questions/answers.ts';
 import { versionKey } from '../questions/choices.ts';
 import type { LastRun, RecordedWork } from '../record/last-run.ts';
@@ -156,7 +156,7 @@ function judgedVersions({ found, grades, checkouts }: JudgedClass): readonly Jud
     if (!isThere(grade) || typeof folder !== 'string')
       return { ...version, student, grade, work: undefined };
     const code = questionKey([JSON.stringify(readUntrustedAttempt(attemptIn(folder, exercise)))]);
-    const tested = grade.changed?.from ?? codePointsOf(grade);
+    const tested = testedPointsOf(grade);
     const work = { student, id: exercise.id, code, tested, seed: grade.seed };
     return { ...version, student, grade, work };
   });

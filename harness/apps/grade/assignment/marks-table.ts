@@ -100,6 +100,11 @@ export function isNumber(cell: string): boolean {
   return /^[-+−–]? ?[.,]?\d[\d.,/]*\s*(%|p\w*\.?)?$/i.test(cell);
 }
 
+/** People write a penalty of ten points as 10 or as -10. */
+export function unsigned(cell: string): string {
+  return cell.replace(/^[-−–] ?/, '');
+}
+
 function parseRow(
   row: SheetRow,
   titles: readonly string[],

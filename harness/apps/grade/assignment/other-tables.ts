@@ -8,7 +8,7 @@ import { type Item, itemAt, itemsIn } from '../hand-ins/item.ts';
 import type { DoubtedDecision } from '../marks/decisions.ts';
 import { peopleCalled } from '../roster/typed-names.ts';
 import { rowsIn, type SheetRow } from '../sheet.ts';
-import { findHeader, type MarksRow, type MarksTable, namedCells } from './marks-table.ts';
+import { findHeader, type MarksRow, type MarksTable, namedCells, unsigned } from './marks-table.ts';
 import { isSameCell } from './misplaced-numbers.ts';
 import type { CurrentVersion } from './versions.ts';
 
@@ -93,11 +93,6 @@ function findMissedCells(row: CopiedRow, { rows }: MarksTable): readonly MissedC
   return DECISIONS.filter(
     (title) => row[title] && !same.some((it) => isThere(title, it[title])),
   ).map((title) => ({ row, title }));
-}
-
-/** People write a penalty of ten points as 10 or as -10. */
-function unsigned(cell: string): string {
-  return cell.replace(/^[-−–] ?/, '');
 }
 
 function timeOf(item: Item | undefined): number {

@@ -16,7 +16,7 @@ import { type ChosenCandidate, findChosen } from '../questions/answers.ts';
 import type { GradeRecord } from '../record/uploads.ts';
 import { lineError } from '../sheet.ts';
 import { type AssignmentFile, SCORE_EXAMPLE } from './assignment-file.ts';
-import type { MarksRow, MarksTable, MarksTitle } from './marks-table.ts';
+import { type MarksRow, type MarksTable, type MarksTitle, unsigned } from './marks-table.ts';
 import { doubtMisplacedNumbers } from './misplaced-numbers.ts';
 import { doubtOtherTable, type OtherTable } from './other-tables.ts';
 import {
@@ -124,11 +124,7 @@ function readEntry(
   const wrong = (why: string) => lineError(file, row.line, why);
   const numberIn = (title: MarksTitle, most: number, otherwise = '') => {
     if (row[title] === '') return undefined;
-    // People write a penalty of ten points as 10 or as -10.
-    const points = pointsIn(
-      title === 'penalty' ? row.penalty.replace(/^[-−–] ?/, '') : row[title],
-      most,
-    );
+    const points = pointsIn(title === 'penalty' ? unsigned(row.penalty) : row[title], most);
     // A spreadsheet saves 10% as 0.1 if its cell is formatted as a number.
     if (title !== 'score' && points && points < 1 && !row[title].endsWith('%'))
       throw wrong(`the ${title} '${row[title]}' is less than one point, so write it with a % sign`);

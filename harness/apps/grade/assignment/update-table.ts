@@ -3,7 +3,7 @@
 import { numberOf } from '../../../workspace/exercises/catalog.ts';
 import type { ClassGrades } from '../grade-class.ts';
 import { isThere } from '../judging/grade-checkout.ts';
-import { codePointsOf } from '../marks/scores.ts';
+import { testedPointsOf } from '../marks/scores.ts';
 import { copyFiles } from '../questions/copies-to-mend.ts';
 import type { QuestionRow } from '../questions/question-rows.ts';
 import { readRecord, recordShown } from '../record/uploads.ts';
@@ -117,7 +117,7 @@ function currentRows(
     return {
       person: name,
       exercise: numberOf(exercise),
-      tests: isThere(grade) ? `${grade.changed?.from ?? codePointsOf(grade)}` : NOT_HANDED_IN,
+      tests: isThere(grade) ? `${testedPointsOf(grade)}` : NOT_HANDED_IN,
       question: [...new Set(texts)].join(' ').replaceAll(/\s+/g, ' '),
       ...offerOf(open.find((question) => question.key === filesKey)),
       key,

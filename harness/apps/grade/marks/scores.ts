@@ -82,6 +82,11 @@ export function codePointsOf({
   return quiz?.codePoints ?? penalty?.from ?? points;
 }
 
+/** What the tests gave an exercise, before any correction, quiz or penalty. */
+export function testedPointsOf(grade: ExerciseGrade): number {
+  return grade.changed?.from ?? codePointsOf(grade);
+}
+
 /** A sentence with both parts of a mark, if it has a quiz. */
 export function explainQuiz({ of, quiz }: Pick<ExerciseGrade, 'of' | 'quiz'>): readonly string[] {
   if (quiz === undefined) return [];
