@@ -271,6 +271,22 @@ test("--overwrite without ids spares other marks than the folder's, and names Ca
   expect((await grade()).said).toMatch(/Kept: Bob.*late policy.*missing submission policy/);
 });
 
+test('--overwrite without ids is only offered if several marks are kept', async () => {
+  const FOR_ALL = 'Without an id, it replaces every mark';
+  exportList('20', '100');
+  fill('Ada', { mark: 60 });
+  expect((await grade()).said).not.toContain(FOR_ALL);
+  fill('Bob', { mark: 70 });
+  expect((await grade()).said).toContain(FOR_ALL);
+  expect((await grade('--overwrite')).said).not.toContain(FOR_ALL);
+});
+
+test('an upload is only offered for import if it has a mark', async () => {
+  expect((await grade()).said).toMatch(/Import \S+upload\.csv into Canvas/);
+  exportList('20', '100');
+  expect((await grade()).said).toMatch(/no need to import \S+upload\.csv/);
+});
+
 test("Moodle's upload leaves out a locked mark, and warns of a 0", async () => {
   course = new CourseFolder();
   course.write(FILE, '00');

@@ -100,6 +100,13 @@ describe('work that has gone', () => {
     expect(await grade()).toEqual(gives(upload));
   });
 
+  test('is blamed on groups.csv too, if there is one', async () => {
+    takeAway('hand-ins/Bob');
+    expect(await grade()).toEqual(asks('beside the new one. Or', 'Ada 90'));
+    course.write('week/groups.csv', 'Bob,Red\nCy,Red');
+    expect(await grade()).toEqual(asks('beside the new one, and check groups.csv', 'Ada 90'));
+  });
+
   test("needs no answer once it's back", async () => {
     takeAway('hand-ins/Bob');
     expect(await grade()).toEqual(asks('Bob 01 was handed in before', 'Ada 90'));
