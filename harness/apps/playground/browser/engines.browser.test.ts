@@ -63,7 +63,7 @@ async function makeMistakes([above, below]: readonly string[]): Promise<object> 
     thrown: await write("if (from) throw new Error('oops');", /oops/),
     inGivenFunction: await write('compare(ballot, undefined!);', /TypeError/),
     loop: await write('while (from) {}', /loop/),
-    tailCall: await write('if (from) return this.onPrepare(ballot, from);', /call|recursion/),
+    tailCall: await write('if (from) return this.onPrepare(ballot, from);', /call stack|recursion/),
     halfAWord: await write('maj', /maj\b/).then(() => read('#how')),
   };
   await write('ballot.rond.valueOf();', /TypeError/);
