@@ -279,6 +279,11 @@ test('--overwrite without ids is only offered if several marks are kept', async 
   fill('Bob', { mark: 70 });
   expect((await grade()).said).toContain(FOR_ALL);
   expect((await grade('--overwrite')).said).not.toContain(FOR_ALL);
+  // These two marks were entered by hand, so they're kept even with --overwrite.
+  exportList('30', '90');
+  const { said } = await grade('--overwrite');
+  expect(said).toMatch(/Kept: Ada.*Kept: Bob/);
+  expect(said).not.toContain(FOR_ALL);
 });
 
 test('an upload is only offered for import if it has a mark', async () => {
