@@ -1,7 +1,7 @@
 // A record of what each uploaded mark was made of, so that a later run can say why it gives another one. No mark is
 // ever taken from this record.
 import { type ExerciseGrade, type Graded, isThere } from '../judging/grade-checkout.ts';
-import { codePointsOf, nameOfScore } from '../marks/scores.ts';
+import { codePointsOf, nameOfScore, testedPointsOf } from '../marks/scores.ts';
 import {
   absentOr,
   hasShape,
@@ -65,7 +65,7 @@ function partOf(grade: ExerciseGrade): UploadedPart {
     id,
     digest,
     seed,
-    tested: isThere(grade) ? (changed?.from ?? points) : undefined,
+    tested: isThere(grade) ? testedPointsOf(grade) : undefined,
     of,
     ...(changed && { [changed.how]: points }),
     penalty: grade.penalty?.points,

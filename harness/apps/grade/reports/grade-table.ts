@@ -14,7 +14,7 @@ import {
   hasMark,
   reasonsOfTests,
 } from '../judging/grade-checkout.ts';
-import { codePointsOf, nameOfScore } from '../marks/scores.ts';
+import { codePointsOf, nameOfScore, testedPointsOf } from '../marks/scores.ts';
 import { NOT_DOWNLOADED, NOT_HANDED_IN } from '../roster/match-roster.ts';
 
 /**
@@ -263,7 +263,7 @@ export function markCell(grade: ExerciseGrade): string {
   const { changed, unsafe } = grade;
   const points = codePointsOf(grade);
   if (!hasMark(grade)) return '–';
-  const tested = `${changed?.from ?? points}${findRunError(grade) ? '!' : ''}`;
+  const tested = `${testedPointsOf(grade)}${findRunError(grade) ? '!' : ''}`;
   const mark = changed ? `${points} (${tested})` : tested;
   return [grade.quiz ? mark : withPenalty(grade, mark), unsafe && 'unsafe', hangIn(grade)]
     .filter(Boolean)
