@@ -1,0 +1,17 @@
+// Reads the recorded files beside this one. A fixture is named by its path here, such as `0.15.0/room.json`.
+import { createHash } from 'node:crypto';
+import { readFileSync } from 'node:fs';
+
+export function readFixture(name: string): Buffer<ArrayBuffer> {
+  return readFileSync(new URL(name, import.meta.url));
+}
+
+/** A fixture that maps names to texts: the files of a folder, the keys of a browser's storage, or links. */
+export function readTexts(name: string): Readonly<Record<string, string>> {
+  return JSON.parse(readFixture(name).toString());
+}
+
+/** Stands for somebody's code in an expected value. It's the beginning of what `sha256sum` prints. */
+export function digestFixtureCode(code: string | Buffer): string {
+  return createHash('sha256').update(code).digest('hex').slice(0, 8);
+}

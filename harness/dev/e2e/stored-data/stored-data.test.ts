@@ -1,0 +1,271 @@
+// The guard of the promise that stored data opens in every later release. README.md says how to add a row.
+import { describe, expect, test } from 'vitest';
+import { EARLIER_RELEASES, OUTAGE_LINKS, PAXOS_LINK } from './earlier-releases.ts';
+import { readFixture, readTexts } from './fixtures.ts';
+import { openDownload, openStorage } from './open-browser-work.ts';
+import {
+  regradeAssignment,
+  openCollection,
+  openProgress,
+  openRoom,
+  replayFailure,
+} from './open-files.ts';
+import { openKeptRun } from './open-kept-run.ts';
+import { openBreakItLink, openCatchLink, openLabLink, openSharedLink } from './open-links.ts';
+
+type Row = readonly [what: string, open: () => unknown, contents: unknown];
+
+const QUORUM = '00-majority-quorum';
+const CLOCK = '01-lamport-clock';
+
+/** The digests of the code that was typed in for the recordings. */
+const CODE = { idea: '2ef32173', wrongQuorum: '38add22e', quorum: '8187e11c', clock: 'af40ea4b' };
+
+const LINKS = readTexts('0.15.0/links.json');
+const CHECKOUT = readTexts('0.15.0/checkout.json');
+const ATTEMPT_PATH = `exercises/${QUORUM}/majority-quorum.ts`;
+const WRONG_ATTEMPT = { [ATTEMPT_PATH]: CHECKOUT[ATTEMPT_PATH]! };
+const COLLECTION = '.kata/room/2027-01-05T22-06-37';
+
+const FAILURE = {
+  exitCode: 1,
+  story: ['true-outcome', 'anna counted 1 of 2 votes as a majority'],
+  hasItsRun: true,
+};
+
+const OF_0_15_0: readonly Row[] = [
+  [
+    "an attendee's progress",
+    () => openProgress('0.15.0/checkout.json'),
+    { current: QUORUM, green: [CLOCK], hintsShown: 1, kept: [['001', CODE.quorum]] },
+  ],
+  ['the last failure', () => replayFailure(CHECKOUT), FAILURE],
+  [
+    'a token',
+    () =>
+      replayFailure(WRONG_ATTEMPT, '--token', readFixture('0.15.0/token.txt').toString().trim()),
+    FAILURE,
+  ],
+  [
+    "a browser's storage",
+    () => openStorage('0.15.0/local-storage.json'),
+    {
+      work: [
+        { code: CODE.wrongQuorum, copies: [CODE.quorum, CODE.idea], points: 10, hasTick: true },
+        { code: CODE.clock, copies: [], points: 100, hasTick: true },
+      ],
+      lessonsRead: ['06', '13'],
+      brokenRules: ['vote-only-once'],
+      labAnswers: ['reverse'],
+      bestRun: { bugs: 5, rows: 1, hash: LINKS['catchTheBugs'] },
+      caughtBugs: [
+        'sends its promise to all acceptors',
+        'replies with its old promise',
+        'reports an empty proposal if it accepted nothing',
+        'asks the first majority only',
+        'counts half as a majority',
+      ],
+    },
+  ],
+  [
+    'the ZIP of "Download all"',
+    () => openDownload('0.15.0/my-kata.zip'),
+    {
+      inBrowser: [
+        { code: CODE.wrongQuorum, copies: [], points: 10, hasTick: false },
+        { code: CODE.clock, copies: [], points: 100, hasTick: true },
+      ],
+      inTerminal: {
+        [`${QUORUM}/majority-quorum.ts`]: CODE.wrongQuorum,
+        [`${CLOCK}/lamport-clock.ts`]: CODE.clock,
+      },
+    },
+  ],
+  ['a link to code', () => openSharedLink(LINKS['code']!), { exercise: CLOCK, code: CODE.clock }],
+  [
+    'a link to a broken guarantee',
+    () => openSharedLink(LINKS['failure']!),
+    { exercise: QUORUM, code: CODE.wrongQuorum, guarantee: 'majority' },
+  ],
+  [
+    'a link to a generated run',
+    () => openSharedLink(LINKS['replay']!),
+    {
+      exercise: QUORUM,
+      code: CODE.wrongQuorum,
+      guarantee: 'true-outcome',
+      seed: 2024,
+      values: [[], [{ waitMs: 0, replica: 'r2', answer: 'yes' }]],
+    },
+  ],
+  [
+    'a link to a run that was played by hand',
+    () => openSharedLink(LINKS['whatIf']!),
+    {
+      exercise: QUORUM,
+      code: CODE.wrongQuorum,
+      guarantee: 'never-two-winners',
+      route: { steps: 3, last: 'r1 crashes' },
+    },
+  ],
+  [
+    'a link to a lab',
+    () => openLabLink(LINKS['lab']!),
+    {
+      exercise: '13-commit-wait',
+      stage: 'lab',
+      question: 'reverse',
+      chosen: { offMs: 2 },
+      notice: '',
+    },
+  ],
+  [
+    'a link to a game of "Break it"',
+    () => openBreakItLink(LINKS['breakIt']!),
+    {
+      exercise: '06-raft-leader-election',
+      stage: 'break',
+      game: 'vote-only-once',
+      moves: [
+        's1-election-timeout',
+        's2-election-timeout',
+        's1-s2-requestvote',
+        's2-s1-requestvotereply',
+        's2-s3-requestvote',
+        's3-s2-requestvotereply',
+      ],
+    },
+  ],
+  [
+    'a link to a run of "Catch the bugs"',
+    () => openCatchLink('05', LINKS['catchTheBugs']!),
+    [['p1 prepares', { a1: 'promises', a2: 'promises', a3: 'promises' }]],
+  ],
+  [
+    "a room's address and day",
+    () => openRoom('0.15.0/room.json', new Date('2027-01-05T22:10Z')),
+    {
+      address: {
+        word: 'hqxqnv',
+        secret: '5bfac2bde73fac1c9cf3df101944f301',
+        ports: [41683, 40445],
+        host: '127.0.0.1:41683',
+      },
+      agenda: 'first-session',
+      stop: `${QUORUM}/write`,
+      taught: [QUORUM],
+      timerMs: 840_000,
+      collectsIn: `/home/ada/kata/${COLLECTION}`,
+      names: ['Ada', 'Bob'],
+      progress: [
+        { name: 'Ada', points: { [QUORUM]: 100 }, needsHelp: false },
+        { name: 'Bob', points: { [QUORUM]: 10 }, needsHelp: true, stuckAt: 'majority' },
+      ],
+    },
+  ],
+  [
+    "a room's collection",
+    () => openCollection('0.15.0/room.json', COLLECTION),
+    {
+      taught: [QUORUM],
+      handedIn: [['Ada', 'p01-ada', { [QUORUM]: 100 }]],
+      absent: [['Bob', { [QUORUM]: 10 }]],
+      graded: [
+        ['Ada', 100],
+        ['Bob', 'not handed in'],
+      ],
+    },
+  ],
+  [
+    "an assignment's folder",
+    () => regradeAssignment('0.15.0/assignment.json', 'week-1'),
+    {
+      exitCode: 0,
+      recorded: [
+        ['101', 83.75],
+        ['102', 100],
+        ['103', 90],
+        ['104', 0],
+      ],
+      column: 'Week 1 (501)',
+      decisions: [
+        ['Lee, Ada', '85', '', '16', 'Only step 1 is wrong, and it’s a small slip.'],
+        ['Kim, Bob', 'B', '', 'excused', ''],
+        ['Diaz, Cleo', '', '10', '20', 'Two days late.'],
+        ['Roy, Dan', '0', '', '0', ''],
+      ],
+      upload: [
+        ['Points Possible', '100'],
+        ['Lee, Ada', '83.75'],
+        ['Kim, Bob', '100'],
+        ['Diaz, Cleo', '90'],
+        ['Roy, Dan', '0'],
+      ],
+    },
+  ],
+  [
+    'a run that the library has kept',
+    () => openKeptRun('0.15.0/kept-run.json'),
+    [
+      'invariant failed: charged twice',
+      "shop.pay('tea') at 0 ms",
+      '1st message billing→shop: lost',
+    ],
+  ],
+];
+
+/** By outage, what its links of all earlier releases have in them. */
+const OUTAGE_RUNS: Readonly<Record<string, object>> = {
+  chatgpt: { guarantee: 'own-chats', route: { steps: 7, last: "app → ben: anna's titles" } },
+  flexcoin: { guarantee: 'covered-only', route: { steps: 8, last: 'bank → database: take 7' } },
+  quickwit: { guarantee: 'stays-dead', route: { steps: 6, last: 'node2 → node1: heartbeat 1' } },
+  wolverine: {
+    guarantee: 'soon-and-together',
+    route: { steps: 4, last: 'sender waits, and one second passes' },
+  },
+};
+
+const UP_TO_0_14_0: readonly Row[] = [
+  ...Object.entries(EARLIER_RELEASES).flatMap(([commit, { token, lastFailure }]): Row[] => [
+    [
+      `the last failure of ${commit}`,
+      () => replayFailure({ ...WRONG_ATTEMPT, '.kata/last-failure.json': lastFailure }),
+      FAILURE,
+    ],
+    [
+      `the token of ${commit}`,
+      () => replayFailure(WRONG_ATTEMPT, '--token', token),
+      // Tokens up to 0.5.0 begin with an `e`, and only have the seed, from which the run is found again.
+      token.startsWith('e') ? { ...FAILURE, hasItsRun: false } : FAILURE,
+    ],
+  ]),
+  ...OUTAGE_LINKS.map(([commit, link]): Row => {
+    const exercise = link.slice(1, link.indexOf('='));
+    return [
+      `the link of ${commit} to ${exercise}`,
+      () => openSharedLink(link),
+      { exercise, ...OUTAGE_RUNS[exercise] },
+    ];
+  }),
+  [
+    'the link of 811bf451 to a counterexample',
+    () => openSharedLink(PAXOS_LINK),
+    {
+      exercise: '05-single-value-paxos',
+      code: 'c1ecb6dc',
+      guarantee: 'every-order',
+      seed: 2024,
+      values: [],
+      route: { steps: 18, last: 'a2 → p1: promise 2.p1, accepted 0 in 1.p2' },
+    },
+  ],
+];
+
+describe.each([
+  ['0.15.0', OF_0_15_0],
+  ['earlier releases', UP_TO_0_14_0],
+])('of %s,', (_, rows) => {
+  test.for(rows)('%s opens with all that was in it', async ([, open, contents]) => {
+    expect(await open()).toEqual(contents);
+  });
+});
