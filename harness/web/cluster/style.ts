@@ -15,7 +15,7 @@ export const CLUSTER_STYLE = `${FIGURE_STYLE}
 .state p + p { margin-top: 0.1em; }
 .says { font-weight: 400; }
 
-.ring { --name: min(1.15em, 4.8em / min(var(--letters), 5)); --ring: calc(var(--letter-size) * 4.2); }
+.ring { --name: min(1.15em, 4.8em / min(var(--letters), 5), var(--ring) / 3); --ring: calc(var(--letter-size) * var(--ring-letters, 4.2)); }
 .ring:not(.timed) .track { stroke: none; }
 .ring:not(.timed) { padding: 3px; }
 .up .disc { border: 1.5px solid var(--ink); }
