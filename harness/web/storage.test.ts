@@ -1,5 +1,11 @@
 import { afterEach, expect, test, vi } from 'vitest';
-import { forgetOtherProjectors, openKataStore, PrefixedStorage } from './storage.ts';
+import {
+  findOtherCourses,
+  forgetOtherProjectors,
+  openCourseStore,
+  openKataStore,
+  PrefixedStorage,
+} from './storage.ts';
 
 afterEach(() => void vi.unstubAllGlobals());
 
@@ -38,10 +44,31 @@ test('what the browser refuses stays in memory, and is unsaved until it is writt
   expect([store.get('01'), store.hasUnsaved]).toEqual(['later', false]);
 });
 
+test('two courses on one host keep their own drafts, which all pages of a course share', () => {
+  stubStorage({});
+  openCourseStore('/spring/playground.html').set('01', 'spring');
+  openCourseStore('/autumn/').set('01', 'autumn');
+  const paths = ['/spring/', '/spring/outages.html', '/autumn/index.html', '/', '/spring/own.html'];
+  const drafts = paths.map((path) => openCourseStore(path).get('01'));
+  expect(drafts).toEqual(['spring', 'spring', 'autumn', undefined, undefined]);
+  expect(findOtherCourses(openCourseStore('/autumn/'))).toEqual(['/spring/']);
+});
+
+test('each course begins with what earlier releases have stored, and leaves that as it is', () => {
+  stubStorage({ 'kata:01': 'old', 'kata:02': 'old' });
+  const [spring, autumn] = [openCourseStore('/spring/'), openCourseStore('/autumn/')];
+  spring.set('01', 'new');
+  expect([spring.names(), spring.get('01'), autumn.get('01')]).toEqual([
+    ['01', '02'],
+    'new',
+    'old',
+  ]);
+});
+
 test("the projector neither shows nor overwrites the instructor's own draft", () => {
   const entries = stubStorage({ 'kata:01': 'solved' });
-  expect(openKataStore('').get('01')).toBe('solved');
-  const kataStore = openKataStore('projected/today');
+  expect(openKataStore('', '/').get('01')).toBe('solved');
+  const kataStore = openKataStore('projected/today', '/');
   expect(kataStore.get('01')).toBeUndefined();
   kataStore.set('01', 'typed on stage');
   expect({ ...entries }).toEqual({ 'kata:01': 'solved', 'projected/today:01': 'typed on stage' });

@@ -3,16 +3,23 @@
  * windows, the values stay in memory until the page is closed.
  */
 export class PrefixedStorage {
-  readonly #prefix: string;
+  readonly prefix: string;
+  /** A store that's only read, for the names that this one hasn't saved yet. */
+  readonly inherited: PrefixedStorage | undefined;
   readonly #unsaved = new Map<string, string>();
 
-  constructor(prefix: string) {
-    this.#prefix = prefix;
+  constructor(prefix: string, inherited?: PrefixedStorage) {
+    this.prefix = prefix;
+    this.inherited = inherited;
   }
 
   /** Whether something would be lost if the page were closed now. */
   get hasUnsaved(): boolean {
     return this.#unsaved.size > 0;
+  }
+
+  isUnsaved(name: string): boolean {
+    return this.#unsaved.has(name);
   }
 
   /** Whether the browser keeps what's stored. Unlike `hasUnsaved`, this knows before anything is lost. */
@@ -27,30 +34,43 @@ export class PrefixedStorage {
     }
   }
 
-  /** The names that the browser has saved, without the prefix. */
+  /** The names that have a value, without the prefix. */
   names(): readonly string[] {
-    try {
-      return Object.keys(localStorage).flatMap((key) => this.#nameIn(key) ?? []);
-    } catch {
-      return [];
-    }
+    const saved = listKeys().flatMap((key) => this.#nameIn(key) ?? []);
+    return [...new Set([...saved, ...this.#unsaved.keys(), ...(this.inherited?.names() ?? [])])];
   }
 
   get(name: string): string | undefined {
+    return this.#unsaved.get(name) ?? this.getSaved(name);
+  }
+
+  /** What the browser has saved, which is what other tabs see. */
+  getSaved(name: string): string | undefined {
     try {
-      return this.#unsaved.get(name) ?? localStorage.getItem(this.#prefix + name) ?? undefined;
+      return localStorage.getItem(this.prefix + name) ?? this.inherited?.getSaved(name);
     } catch {
       return undefined;
     }
   }
 
   set(name: string, text: string): void {
+    if (!this.trySave(name, text)) this.hold(name, text);
+  }
+
+  /** Returns whether the browser has saved the text. If it hasn't, nothing has changed. */
+  trySave(name: string, text: string): boolean {
     try {
-      localStorage.setItem(this.#prefix + name, text);
+      localStorage.setItem(this.prefix + name, text);
       this.#unsaved.delete(name);
+      return true;
     } catch {
-      this.#unsaved.set(name, text);
+      return false;
     }
+  }
+
+  /** Keeps a text in memory only, until it's set again. */
+  hold(name: string, text: string): void {
+    this.#unsaved.set(name, text);
   }
 
   /** Undefined if it's missing, null, or not JSON. Nothing checks its type. */
@@ -75,7 +95,15 @@ export class PrefixedStorage {
   }
 
   #nameIn(key: string | null): string | undefined {
-    return key?.startsWith(this.#prefix) ? key.slice(this.#prefix.length) : undefined;
+    return key?.startsWith(this.prefix) ? key.slice(this.prefix.length) : undefined;
+  }
+}
+
+function listKeys(): readonly string[] {
+  try {
+    return Object.keys(localStorage);
+  } catch {
+    return [];
   }
 }
 
@@ -92,12 +120,29 @@ export const isProjected = windowName.startsWith(PROJECTOR_FRAME);
  * separately, but have to see the same unsaved values, so they share one instance.
  */
 export const kataStore = ((globalThis as { kataStore?: PrefixedStorage }).kataStore ??=
-  openKataStore(windowName));
+  openKataStore(windowName, globalThis.location?.pathname ?? '/'));
 
-export function openKataStore(nameOfWindow: string): PrefixedStorage {
+export function openKataStore(nameOfWindow: string, path: string): PrefixedStorage {
   return nameOfWindow.startsWith(PROJECTOR_FRAME)
     ? openProjectorStore(nameOfWindow)
-    : new PrefixedStorage('kata:');
+    : openCourseStore(path);
+}
+
+/**
+ * The store of the course that has a page at this path. A browser has one storage for a whole host, and one for all
+ * files on a disk, so the path keeps courses apart. Up to version 0.15.0, all courses wrote to `kata:`. Nobody can tell
+ * whose those values are, so each course inherits them.
+ */
+export function openCourseStore(path: string): PrefixedStorage {
+  const course = path.replace(/\/(?:index|playground|outages|catch)(?:\.html)?$/, '/');
+  // A path never contains `#`.
+  return new PrefixedStorage(`kata@${course}#`, new PrefixedStorage('kata:'));
+}
+
+/** The paths of the other courses that have code in this browser. One of them may be this course, before it moved. */
+export function findOtherCourses({ prefix }: PrefixedStorage): readonly string[] {
+  const others = listKeys().filter((key) => !key.startsWith(prefix));
+  return [...new Set(others.flatMap((key) => /^kata@(.*)#[^:]+$/.exec(key)?.[1] ?? []))];
 }
 
 /** What was typed and played in the frames of one name. A day that begins again has another name, and so begins empty. */

@@ -76,5 +76,7 @@ function findEntry(name: string, entries: readonly OutlineEntry[]): OutlineEntry
 const HOME_SECTIONS = new Set(['', 'course', 'outages']);
 /** The path in Build that leads to the board with the visitor's own code. */
 export const WHAT_IF = 'what-if';
+/** The end of that path, if the run that Build was showing couldn't be brought along. */
+export const WITHOUT_RUN = 'anew';
 /** The end of a path in Lab that has it run the visitor's own code. */
 export const MY_CODE = 'mine';

@@ -8,8 +8,6 @@ export const DOWNLOAD = 'my-kata.zip';
 export interface DownloadedAttempt {
   readonly id: string;
   readonly code: string;
-  /** What it had when it was last judged. Only the page uses this, to tick the exercise before it's opened again. */
-  readonly points: number | undefined;
 }
 
 /** Whether a file still has a download's own name. Browsers and platforms number the second one. */
@@ -28,9 +26,8 @@ export function parseJsonDownload(bytes: Uint8Array): readonly DownloadedAttempt
 }
 
 function isAttempt(value: unknown): value is DownloadedAttempt {
-  const { id, points, code } = (value ?? {}) as Record<string, unknown>;
-  const arePoints = typeof points === 'number' && points >= 0 && points <= 100;
-  return typeof id === 'string' && typeof code === 'string' && arePoints;
+  const { id, code } = (value ?? {}) as Record<string, unknown>;
+  return typeof id === 'string' && typeof code === 'string';
 }
 
 /** A file in a ZIP that lies where a clone has an attempt. `id` is the name of its folder. */
@@ -54,7 +51,7 @@ export function attemptEntries<Entry extends { readonly name: string }>(
     const exercise = known.find((each) => each.id === id);
     // A page may lack an exercise, and then has to say so. Its file is named like its folder.
     const isUnknown = !exercise && IN_CLONE.test(top) && file === `${id.replace(/^\d\d-/, '')}.ts`;
-    const counts = (exercise?.file === file || isUnknown) && !NO_WORK.test(top);
+    const counts = (exercise?.file === file || isUnknown) && !isNoWork(top);
     return counts ? [{ top, id, file, entry }] : [];
   });
   const inClone = all.filter(({ top }) => IN_CLONE.test(top));
@@ -62,11 +59,15 @@ export function attemptEntries<Entry extends { readonly name: string }>(
   const home = found[0]?.top.replace(IN_CLONE, '') ?? '';
   const hasOthers = entries.some(({ name }) => {
     const path = name.replaceAll('\\', '/');
-    return /\.(?:ts|zip|json)$/i.test(path) && !path.startsWith(home) && !NO_WORK.test(path);
+    return /\.(?:ts|zip|json)$/i.test(path) && !path.startsWith(home) && !isNoWork(path);
   });
   return hasOthers || new Set(found.map(({ top }) => top)).size > 1 ? undefined : found;
 }
 
+/** Whether a path in a ZIP lies in a folder that has no present answers, such as the one with the earlier versions. */
+export function isNoWork(path: string): boolean {
+  return /(?:^|[\\/])(?:__MACOSX|node_modules|solutions|harness|\.kata)[\\/]/.test(path);
+}
+
 const ATTEMPT_PATH = /^(|.*?\/)(?:outages\/)?([^/]+)\/([^/]+\.ts)$/;
 const IN_CLONE = /(?<=^|\/)exercises\/$/;
-const NO_WORK = /(?:^|\/)(?:__MACOSX|node_modules|solutions|harness|\.kata)\//;

@@ -104,7 +104,7 @@ describe.skipIf(lacksChromium)(`npm run catch 05${ifSkipped}`, () => {
     );
     await page.goto('about:blank');
     await page.goto(`${address}#${encodeURIComponent(run.replace('promises', '·'.padEnd(8)))}`);
-    await page.waitForFunction(`!localStorage['kata:catch:Single-value Paxos'].includes('99')`);
+    await page.waitForFunction(`!kataStore.get('catch:Single-value Paxos').includes('99')`);
     await button('Open your best run').click();
     await page
       .locator('#cell-0-0 :checked', { hasText: 'promises' })

@@ -6,7 +6,13 @@ import { decodeLink } from '../link.ts';
 import { type PageExercise, tourOf } from './exercise.ts';
 import { showGuide } from './guide.ts';
 import { exercises, guides } from './page-data.ts';
-import { formatAddress, type PageLocation, type StagePlace, WHAT_IF } from '../address.ts';
+import {
+  formatAddress,
+  type PageLocation,
+  type StagePlace,
+  WHAT_IF,
+  WITHOUT_RUN,
+} from '../address.ts';
 import type { SiteOutline } from './site/outline.ts';
 import { showScreen } from './site/screen.ts';
 import { mountLearn } from './learn/learn.ts';
@@ -15,24 +21,28 @@ import { tourHost } from './learn/tour-host.ts';
 import { mountWhatIf } from './build/result/what-if.ts';
 import { type LabArrival, openLabStage, takeCodeToLab } from './lab/open-lab.ts';
 import { showWhy } from './why/why.ts';
-import { loadEditor, showWorkbench } from './build/workbench.ts';
+import type { WorkAction } from './site/own-work.ts';
+import { loadEditor, ownCode, showWorkbench } from './build/workbench.ts';
 
 declare global {
   interface Window {
     /** Ends what the previous place was doing, and shows a stage or a guide. It's there once `main.ts` has run. */
     showPlace?: (place: PageLocation, outline: SiteOutline) => Promise<void>;
+    /** Does what a button about the visitor's work says. For `open`, they have chosen the files. */
+    manageWork?: (action: WorkAction) => Promise<void>;
   }
 }
 
 let current: PageLocation | undefined;
 let unmount: (() => void) | void;
 
+window.manageWork = (action) => ownCode.manage(action);
 window.showPlace = async (place, outline) => {
   current = place;
   unmount?.();
   unmount = undefined;
   for (const id of ['article', 'game']) element(id).replaceChildren();
-  element<HTMLDialogElement>('reading').close();
+  for (const id of ['reading', 'versions']) element<HTMLDialogElement>(id).close();
   if (place.kind === 'guide') showGuide(guides[place.path]);
   if (place.kind !== 'stage') return;
   if (await isRunOfOutage(place))
@@ -65,8 +75,9 @@ function mountStage(
     case 'lab':
       return openLabStage(emptyScreen('game'), exercise, place, arrival);
     case 'build': {
-      const [step = '', run = ''] = path.split('/');
-      if (step === WHAT_IF) return mountWhatIf(emptyScreen('game'), exercise, run);
+      const [step = '', run = '', remark] = path.split('/');
+      if (step === WHAT_IF)
+        return mountWhatIf(emptyScreen('game'), exercise, run, remark === WITHOUT_RUN);
       showScreen('build');
       return showWorkbench(exercise, step);
     }

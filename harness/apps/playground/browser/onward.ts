@@ -3,7 +3,7 @@ import type { Html } from '../../../web/html.ts';
 import { choice } from '../../../web/choice.ts';
 import { type PageExercise, shortNameOf } from './exercise.ts';
 import { exercises, libraryAddress } from './page-data.ts';
-import { isDone } from './site/progress.ts';
+import { isDone } from './site/points.ts';
 
 /** The next exercise or outage of the page that isn't done yet. */
 export function findNextOnPage(exercise: PageExercise): PageExercise | undefined {

@@ -1,16 +1,14 @@
 // Opens what a visitor has done in the playground, with the page's own readers: the browser's storage, and the ZIP of
 // "Download all".
 import { onTestFinished, vi } from 'vitest';
-import { restoreWorkFile } from '../../../apps/playground/browser/build/downloads.ts';
-import { AttemptDraft } from '../../../apps/playground/browser/build/draft.ts';
 import type { PageExercise } from '../../../apps/playground/browser/exercise.ts';
 import type { OutlineEntry } from '../../../apps/playground/browser/site/outline.ts';
-import {
-  isAnswered,
-  isDone,
-  isStageDone,
-  pointsOf,
-} from '../../../apps/playground/browser/site/progress.ts';
+import { scoreOf } from '../../../apps/playground/browser/site/points.ts';
+import { isAnswered, isStageDone } from '../../../apps/playground/browser/site/progress.ts';
+import { readBackup } from '../../../apps/playground/browser/work/backup-file.ts';
+import { mergeBackup } from '../../../apps/playground/browser/work/backup.ts';
+import type { Drafts } from '../../../apps/playground/browser/work/drafts.ts';
+import { SimulatedBrowser } from '../../../apps/playground/browser/work/simulated-browser.ts';
 import { brokenRules } from '../../../apps/tour/browser/wins.ts';
 import { findExercise } from '../../../workspace/exercises/catalog.ts';
 import { downloadedAttempts } from '../../../workspace/exercises/downloaded-attempts.ts';
@@ -23,10 +21,10 @@ const WRITTEN = ['00', '01'].map((number) => {
 });
 
 export async function openStorage(fixture: string) {
-  stubStorage(readTexts(fixture));
+  const drafts = openBrowser(readTexts(fixture));
   const { readBestRun, collection } = await importTrophies('05');
   return {
-    work: WRITTEN.map(readWork),
+    work: await readWork(drafts),
     lessonsRead: ['05', '06', '13'].filter((number) =>
       isStageDone({ id: findExercise(number).id } as OutlineEntry, 'learn'),
     ),
@@ -40,34 +38,33 @@ export async function openStorage(fixture: string) {
 /** Opens a download in an empty browser, and as `--from` and `grade` do. */
 export async function openDownload(fixture: string) {
   const bytes = readFixture(fixture);
-  stubStorage({});
-  await restoreWorkFile(new File([bytes], fixture), WRITTEN);
+  const drafts = openBrowser({});
+  await mergeBackup(drafts, WRITTEN, (await readBackup(new File([bytes], fixture), WRITTEN))!, '');
   const files = [...downloadedAttempts(fixture, bytes)];
   return {
-    inBrowser: WRITTEN.map(readWork),
+    inBrowser: await readWork(drafts),
     inTerminal: Object.fromEntries(files.map(([path, code]) => [path, digestFixtureCode(code)])),
   };
 }
 
-/** An exercise's draft, its score, and the copies that "Bring back" goes through, the newest first. */
-function readWork(exercise: PageExercise) {
-  const draft = new AttemptDraft(exercise);
-  const texts = new Set<string>();
-  for (; !texts.has(draft.text); draft.bringBack()) texts.add(draft.text);
-  const [code, ...copies] = [...texts].map(digestFixtureCode);
-  return { code, copies, points: pointsOf(exercise.id), hasTick: isDone(exercise.id) };
+/** Each exercise's code, its versions with the oldest first, and its score. */
+function readWork(drafts: Drafts) {
+  return Promise.all(
+    WRITTEN.map(async (exercise) => ({
+      code: digestFixtureCode(drafts.textOf(exercise)),
+      versions: (await drafts.versions.list(exercise.id))?.map(({ text }) =>
+        digestFixtureCode(text),
+      ),
+      score: scoreOf(exercise.id, drafts.store),
+    })),
+  );
 }
 
-/** Until the test ends, `localStorage` has these entries, which are its own properties, as in a browser. */
-function stubStorage(stored: Readonly<Record<string, string>>): void {
-  const entries = { ...stored };
-  const methods = {
-    getItem: (key: string) => entries[key] ?? null,
-    setItem: (key: string, text: string) => void (entries[key] = text),
-  };
-  vi.stubGlobal('localStorage', Object.setPrototypeOf(entries, methods));
+/** Until the test ends, `localStorage` has these entries. */
+function openBrowser(stored: Readonly<Record<string, string>>): Drafts {
   vi.stubGlobal('window', new EventTarget());
   onTestFinished(() => void vi.unstubAllGlobals());
+  return new SimulatedBrowser(stored).openTab();
 }
 
 /** The reader of "Catch the bugs" takes its exercise from the page while it's imported. */

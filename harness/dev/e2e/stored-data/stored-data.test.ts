@@ -51,8 +51,12 @@ const OF_0_15_0: readonly Row[] = [
     () => openStorage('0.15.0/local-storage.json'),
     {
       work: [
-        { code: CODE.wrongQuorum, copies: [CODE.quorum, CODE.idea], points: 10, hasTick: true },
-        { code: CODE.clock, copies: [], points: 100, hasTick: true },
+        {
+          code: CODE.wrongQuorum,
+          versions: [CODE.idea, CODE.quorum],
+          score: { points: 10, isGreen: true },
+        },
+        { code: CODE.clock, versions: [], score: { points: 100, isGreen: true } },
       ],
       lessonsRead: ['06', '13'],
       brokenRules: ['vote-only-once'],
@@ -71,9 +75,10 @@ const OF_0_15_0: readonly Row[] = [
     'the ZIP of "Download all"',
     () => openDownload('0.15.0/my-kata.zip'),
     {
+      // Its points don't say which code earned them, so the page tests that code again.
       inBrowser: [
-        { code: CODE.wrongQuorum, copies: [], points: 10, hasTick: false },
-        { code: CODE.clock, copies: [], points: 100, hasTick: true },
+        { code: CODE.wrongQuorum, versions: [], score: undefined },
+        { code: CODE.clock, versions: [], score: undefined },
       ],
       inTerminal: {
         [`${QUORUM}/majority-quorum.ts`]: CODE.wrongQuorum,

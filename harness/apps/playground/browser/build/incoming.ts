@@ -8,26 +8,22 @@ import type { PageExercise } from '../exercise.ts';
 export interface FromLink {
   readonly code: string;
   readonly link: Link;
+  /** A warning about the link's run, or ''. */
   readonly sentence: string;
 }
 
-/** The code and the run in a link, with a sentence about them for the user. `own` is the editor's current text. */
-export async function fromLink(
-  hash: string,
-  exercise: PageExercise,
-  own: string,
-): Promise<FromLink | string> {
+/** The code and the run in a link. */
+export async function fromLink(hash: string, exercise: PageExercise): Promise<FromLink | string> {
   const [name = '', part = ''] = hash.slice(1).split('=');
   const link = await decodeLink(part);
   if (link === 'cut off') return CUT_OFF;
   if (link === 'other version' || !exercise.id.startsWith(name)) return OTHER_LINK;
-  const { code = exercise.stub, tests = exercise.version } = link;
+  const { code: sent = exercise.stub, tests = exercise.version } = link;
+  const code = sent.replaceAll(/\r\n?/g, '\n');
   if (missingIn(code, exercise) !== undefined) return OTHER_LINK;
-  const kept = own === exercise.stub ? '' : ' Yours is kept: choose "Bring back" under "More".';
-  const sentence = code === own ? '' : `This code came with the link.${kept}`;
-  if (tests === exercise.version) return { code, link, sentence };
+  if (tests === exercise.version) return { code, link, sentence: '' };
   const replay = link.replay && { ...link.replay, isOfOtherTests: true };
-  return { code, link: { ...link, replay }, sentence: `${sentence} ${CHANGED}`.trim() };
+  return { code, link: { ...link, replay }, sentence: CHANGED };
 }
 
 /**

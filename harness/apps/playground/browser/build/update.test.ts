@@ -93,6 +93,10 @@ const judged = (...about: Parameters<typeof outcome>) =>
 const done = reported({ kind: 'done' });
 const chose = (id: string): PageEvent => ({ kind: 'show guarantee', id });
 const movedTo = (line: number, word: string): PageEvent => ({ kind: 'cursor moved', word, line });
+const score = (points: number, isGreen: boolean): Effect => ({
+  kind: 'keep score',
+  score: { points, isGreen },
+});
 const edited = (text: string): PageEvent => ({ kind: 'edited', text });
 
 test("a red last level shows its scorecard only beside verdicts on today's code", () => {
@@ -162,7 +166,7 @@ describe('typing', () => {
   test('a change is saved, stops the tests, and makes each outcome stale until it is judged again', () => {
     const events = [judged('ticks', 'holds'), judged('merges', 'violated'), edited('new')];
     const { state, effects, kinds } = after(clock, ...events);
-    expect(effects).toContainEqual({ kind: 'save', text: 'new' });
+    expect(effects).toContainEqual({ kind: 'save', text: 'new', before: stub });
     expect(kinds).toContain('stop judging');
     expect([...state.stale]).toEqual(['ticks', 'merges']);
     expect([...after(clock, ...events, judged('ticks', 'holds')).state.stale]).toEqual(['merges']);
@@ -227,14 +231,6 @@ describe('typing', () => {
     const { effects } = after(clock, { kind: 'write next step', line });
     expect(effects).toContainEqual({ kind: 'go to step', step });
   });
-
-  test('starting over keeps a copy before the editor changes, and forgets the outcomes', () => {
-    const { state, kinds } = after(clock, edited('mine'), judged('ticks', 'holds'), {
-      kind: 'start over',
-    });
-    expect(kinds).toEqual(['replace', 'edit', 'go to step']);
-    expect([state.text, state.outcomes.size]).toEqual([stub, 0]);
-  });
 });
 
 describe('the tabs', () => {
@@ -254,11 +250,11 @@ describe('the tabs', () => {
 });
 
 describe('the opening question', () => {
-  test("a choice keeps a copy of the user's own code, but not of another choice", () => {
+  test("a choice keeps the user's own code as a version, but not another choice", () => {
     const choice: PageEvent = { kind: 'answered in code', answer: 'n' };
     const other = stub.replace("todo('1', 'tick')", 'n / 2');
     expect(after(quorum, edited(other), choice).kinds).toEqual(['edit']);
-    expect(after(quorum, edited('mine'), choice).kinds).toEqual(['replace', 'edit']);
+    expect(after(quorum, edited('mine'), choice).kinds).toEqual(['take answer']);
   });
 });
 
@@ -304,10 +300,16 @@ describe('outcomes', () => {
   });
 
   test('an exercise is done when all of its guarantees hold', () => {
-    const kinds = (verdict: Outcome['verdict']) =>
-      after(clock, judged('ticks', 'holds'), judged('merges', verdict), done).kinds;
-    expect(kinds('holds')).toContain('mark done');
-    expect(kinds('to do')).not.toContain('mark done');
+    const effects = (verdict: Outcome['verdict']) =>
+      after(clock, judged('ticks', 'holds'), judged('merges', verdict), done).effects;
+    expect(effects('holds')).toContainEqual(score(20, true));
+    expect(effects('to do')).toContainEqual(score(10, false));
+  });
+
+  test("code that doesn't parse has no points, whatever the code before it had", () => {
+    const green = [judged('ticks', 'holds'), judged('merges', 'holds'), done];
+    const unreadable = reported({ kind: 'unreadable', sentence: 'It cannot be read.', where: '' });
+    expect(after(clock, ...green, edited('('), unreadable).effects).toContainEqual(score(0, false));
   });
 
   test('the room hears about exercises, but not about outages', () => {
@@ -359,7 +361,7 @@ describe('an outage', () => {
 
   test("an answer of the lesson changes the stub, whatever the user's code is", () => {
     const { effects } = after(outage, edited('mine'), { kind: 'try answer', index: 0 });
-    expect(effects).toContainEqual({ kind: 'replace', text: 'send(owner);' });
+    expect(effects).toContainEqual({ kind: 'take answer', text: 'send(owner);' });
   });
 });
 
@@ -368,7 +370,6 @@ describe('a link', () => {
   const arrived: PageEvent = {
     kind: 'link arrived',
     link: { guarantee: 'private', route },
-    before: 'mine',
   };
 
   test('has the code and the run only if the user has changed them', () => {
@@ -390,10 +391,25 @@ describe('a link', () => {
 
   test('to an outage is refused if its code does not run, unless the user has changed that code', () => {
     const stuck = reported({ kind: 'stuck', id: 'private' });
-    expect(after(outage, arrived, stuck).effects).toEqual([
-      { kind: 'refuse link', before: 'mine' },
-    ]);
+    expect(after(outage, arrived, stuck).effects).toEqual([{ kind: 'refuse link' }]);
     expect(after(outage, arrived, edited('new'), stuck).kinds).not.toContain('refuse link');
+  });
+});
+
+describe("code that's only for looking at", () => {
+  const viewing = { kind: 'link', link: {}, encoded: '' } as const;
+  const opened: PageEvent = { kind: 'opened', exercise: clock, text: 'theirs', viewing };
+
+  test("is judged, but earns nothing, and the room doesn't hear of it", () => {
+    const green = [opened, judged('ticks', 'holds'), judged('merges', 'holds')];
+    expect(after(clock, ...green).kinds).toEqual(['show']);
+    const { state, kinds } = after(clock, ...green, done);
+    expect([headlineOf(state)[0], kinds]).toEqual(['This code is green.', ['show']]);
+  });
+
+  test('stays while another tab changes the draft', () => {
+    const { state, effects } = after(clock, opened, { kind: 'stored', text: 'mine' });
+    expect([state.text, effects]).toEqual(['theirs', []]);
   });
 });
 

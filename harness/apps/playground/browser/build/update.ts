@@ -20,8 +20,10 @@ import {
   type CodeProblem,
   stepsLeft,
   type Tab,
+  type Viewing,
 } from './state.ts';
 import type { PageJob, ThreadMessage } from '../worker.ts';
+import type { Score } from '../site/points.ts';
 import { stepAt, stepPlaces } from './step-places.ts';
 import { writtenSteps } from './scans.ts';
 import { ignoresStub } from './without-steps.ts';
@@ -31,12 +33,17 @@ import { parseLocation } from '../../../../engine/counterexample/failure-facts.t
  * Something that has happened in Build. `word` is the word before the editor's cursor, and `line` the cursor's line.
  */
 export type PageEvent =
-  | { readonly kind: 'opened'; readonly exercise: PageExercise; readonly text: string }
+  | {
+      readonly kind: 'opened';
+      readonly exercise: PageExercise;
+      readonly text: string;
+      readonly viewing?: Viewing | undefined;
+    }
   /** The editor's text has changed, by typing or by the effect `edit`. */
   | { readonly kind: 'edited'; readonly text: string }
-  /** Another text has been stored: an earlier copy, a link's, or another tab's. */
+  /** Another text has been stored: a given answer, or another tab's. */
   | { readonly kind: 'stored'; readonly text: string }
-  | { readonly kind: 'link arrived'; readonly link: Link | undefined; readonly before: string }
+  | { readonly kind: 'link arrived'; readonly link: Link }
   | { readonly kind: 'cursor moved'; readonly word: string; readonly line: number }
   | { readonly kind: 'tests due' | 'typing ended' }
   | { readonly kind: 'reported'; readonly report: ThreadMessage; readonly word: string }
@@ -53,8 +60,7 @@ export type PageEvent =
   /** A game has handed over its run. */
   | { readonly kind: 'show play'; readonly play: ManualRun }
   /** "Try it", at one of the answers in an outage's lesson. */
-  | { readonly kind: 'try answer'; readonly index: number }
-  | { readonly kind: 'start over' };
+  | { readonly kind: 'try answer'; readonly index: number };
 
 export type Effect =
   /** Draws everything, or only what marks stale outcomes. */
@@ -65,20 +71,20 @@ export type Effect =
   /** Puts a text into the editor. If that changes it, `edited` follows at once. */
   | { readonly kind: 'edit'; readonly text: string }
   | { readonly kind: 'go to step'; readonly step: string }
-  /** `replace` keeps a copy of the text before, and `save` doesn't. */
-  | { readonly kind: 'save' | 'replace'; readonly text: string }
+  | { readonly kind: 'save'; readonly text: string; readonly before: string }
+  /** Makes a given answer the visitor's code, once their own is kept as a version. `stored` follows. */
+  | { readonly kind: 'take answer'; readonly text: string }
   | { readonly kind: 'note'; readonly sentence: string }
-  /** Adds to the line above the run. A `note` is below the code, which a phone may hide. */
+  /** Adds to the line above the run. Unlike a `note`, that isn't replaced by the next message. */
   | { readonly kind: 'warn of link'; readonly sentence: string }
   | { readonly kind: 'judge'; readonly job: Omit<PageJob, 'number'>; readonly timeoutMs: number }
   | { readonly kind: 'stop judging' }
   /** Starts the timers for `tests due` and `typing ended` anew. */
   | { readonly kind: 'debounce'; readonly testMs: number; readonly calmMs: number }
-  | { readonly kind: 'keep points'; readonly points: number }
-  | { readonly kind: 'mark done' }
+  | { readonly kind: 'keep score'; readonly score: Score }
   | { readonly kind: 'tell room'; readonly attempt: object }
-  /** Opens the exercise again, with the text that was there before a link. */
-  | { readonly kind: 'refuse link'; readonly before: string };
+  /** Opens the exercise again, with the visitor's own code. */
+  | { readonly kind: 'refuse link' };
 
 /** The next state, and then the effects in their order. */
 export type Update = readonly [State, ...Effect[]];
@@ -90,31 +96,33 @@ export function updateState(state: State, event: PageEvent): Update {
       const { isTyping } = state;
       // On a phone, somebody who opens another text from the editor's menu stays in the editor.
       const cover = event.exercise === exercise && state.cover === 'code' ? state.cover : undefined;
-      const fresh = { ...initialState(event.exercise, event.text), isTyping, cover };
+      const fresh = {
+        ...initialState(event.exercise, event.text),
+        viewing: event.viewing,
+        isTyping,
+        cover,
+      };
       const [next, ...judging] = judge(fresh);
       return [next, { kind: 'show exercise' }, NO_NOTE, ...judging, { kind: 'open editor' }, SHOW];
     }
     case 'edited':
       return edit(state, event.text);
     case 'stored':
+      if (state.viewing) return [state];
       return [
         { ...state, text: event.text, greenBefore: {} },
         { kind: 'edit', text: event.text },
       ];
-    case 'link arrived': {
-      const { link, before } = event;
-      const arrived = link && { ...link, before };
-      const chosen = link?.guarantee;
+    case 'link arrived':
       return judge({
         ...withTab(state, 'result'),
         step: stepsLeft(state)[0] ?? state.step,
-        arrived,
-        chosen,
+        arrived: event.link,
+        chosen: event.link.guarantee,
         outcomes: new Map(),
         greenBefore: {},
         play: undefined,
       });
-    }
     case 'cursor moved': {
       // An undefined name counts as half typed while the cursor is behind it. Once the cursor leaves, it's judged
       // again.
@@ -128,8 +136,10 @@ export function updateState(state: State, event: PageEvent): Update {
       return judge(state);
     case 'typing ended':
       return [{ ...state, isTyping: false }, SHOW];
-    case 'reported':
-      return receive(state, event.report, event.word);
+    case 'reported': {
+      const [next, ...effects] = receive(state, event.report, event.word);
+      return [next, ...effects.filter(({ kind }) => !state.viewing || !FOR_OWN_CODE.has(kind))];
+    }
     case 'answered in code':
       return answerInCode(state, event.answer);
     case 'write step':
@@ -164,14 +174,7 @@ export function updateState(state: State, event: PageEvent): Update {
       return [{ ...withTab(state, 'result'), play: event.play }, SHOW];
     case 'try answer': {
       const [from = '', to = ''] = exercise.outage?.answers[event.index] ?? [];
-      const text = exercise.stub.replace(from, () => to);
-      return replace(state, text);
-    }
-    case 'start over': {
-      // The outcomes so far are about the code that's being replaced.
-      const { step } = initialState(exercise, exercise.stub);
-      const next = { ...state, step, outcomes: new Map(), trouble: undefined, compared: undefined };
-      return [...replace(next, exercise.stub), { kind: 'go to step', step }];
+      return [state, { kind: 'take answer', text: exercise.stub.replace(from, () => to) }];
     }
   }
 }
@@ -203,7 +206,7 @@ function edit(state: State, text: string): Update {
       judging: '',
       isTyping: true,
     },
-    ...(isNew ? [{ kind: 'save', text } as const] : []),
+    ...(isNew ? [{ kind: 'save', text, before: state.text } as const] : []),
     NO_NOTE,
     { kind: 'show stale' },
     { kind: 'stop judging' },
@@ -211,23 +214,15 @@ function edit(state: State, text: string): Update {
   ];
 }
 
-function replace(state: State, text: string): Update {
-  return [
-    { ...state, text, greenBefore: {} },
-    { kind: 'replace', text },
-    { kind: 'edit', text },
-  ];
-}
-
 /**
- * Writes a clicked answer to the warm-up question into the first step, for devices without a keyboard. A copy of the
- * text before is only kept if the user wrote it.
+ * Writes a clicked answer to the warm-up question into the first step, for devices without a keyboard. The text before
+ * only becomes a version if the user wrote it.
  */
 function answerInCode(state: State, answer: string): Update {
   const written = (each: string) => state.exercise.stub.replace(/\btodo\('1'[^)]*\)/, () => each);
   const { answers = [] } = questionOf(state) ?? {};
   const isOwn = !isStub(state) && answers.every((each) => written(each) !== state.text);
-  return isOwn ? replace(state, written(answer)) : [state, { kind: 'edit', text: written(answer) }];
+  return [state, { kind: isOwn ? 'take answer' : 'edit', text: written(answer) }];
 }
 
 /** The next step that's left after the one at a line, or else the first that's left. */
@@ -246,7 +241,7 @@ function judge(state: State): Update {
   const job = {
     tests: exercise.tests,
     attempt: { code: text, path: exercise.file },
-    skipsTodo: writtenSteps(text, exercise.steps).some(Boolean),
+    skipsTodo: hasWrittenStep(exercise, text),
     first: arrived?.guarantee ?? shownOutcome(state)?.id,
     replay: arrived?.replay,
     chosen: arrived?.route,
@@ -259,11 +254,16 @@ function judge(state: State): Update {
   ];
 }
 
+/** Once a step is written, the tests go on past a `todo`, so that it can earn its points. */
+export function hasWrittenStep({ steps }: PageExercise, text: string): boolean {
+  return writtenSteps(text, steps).some(Boolean);
+}
+
 /** Handles a report of the worker. `word` is the word before the cursor, which may be half typed. */
 function receive(state: State, report: ThreadMessage, word: string): Update {
   const { exercise, arrived } = state;
   if (arrived !== undefined && exercise.outage !== undefined && failsToRun(report))
-    return [state, { kind: 'refuse link', before: arrived.before }];
+    return [state, { kind: 'refuse link' }];
   const show = state.isTyping ? [] : [SHOW];
   if (isUndefinedIn(report, word)) {
     const trouble = { sentence: `There's no ${word} yet.`, word, isHalfTyped: true };
@@ -312,7 +312,7 @@ function record(state: State, report: ThreadMessage): Update {
     case 'walked':
       return [{ ...state, play: new ManualRun(report.run) }];
     case 'unreadable':
-      return [{ ...idle, trouble: troubleOf(report) }];
+      return [{ ...idle, trouble: troubleOf(report) }, NO_SCORE];
     case 'worker failed':
       return [{ ...idle, trouble: { sentence: report.sentence } }];
     case 'stuck': {
@@ -322,12 +322,13 @@ function record(state: State, report: ThreadMessage): Update {
     case 'done': {
       const { exercise, text } = state;
       const all = outcomesInOrder(state);
-      const keep = { kind: 'keep points', points: markFor(exercise, text, all).points } as const;
+      const score = { points: markFor(exercise, text, all).points, isGreen: isAllGreen(state) };
+      const keep = { kind: 'keep score', score } as const;
       const greenBefore = updateGreenBefore(state.greenBefore, all, progressIn(exercise, text));
       const done = { ...idle, greenBefore };
-      if (!isAllGreen(state)) return [done, keep];
+      if (!score.isGreen) return [done, keep];
       const finished = state.hasFinished ? done : { ...withTab(done, 'result'), hasFinished: true };
-      return [finished, keep, { kind: 'mark done' }];
+      return [finished, keep];
     }
     case 'stopped':
       return [idle];
@@ -375,6 +376,9 @@ function tellRoom(state: State): Effect {
 
 const SHOW: Effect = { kind: 'show' };
 const NO_NOTE: Effect = { kind: 'note', sentence: '' };
+const NO_SCORE: Effect = { kind: 'keep score', score: { points: 0, isGreen: false } };
+/** The effects that credit the visitor with the code in the editor. */
+const FOR_OWN_CODE: ReadonlySet<Effect['kind']> = new Set(['keep score', 'tell room']);
 const NO_STEP = "There's no todo left.";
 /** After the last key: when to run the tests, and when to say something. In an outage, people change only a word. */
 const [PAUSE_MS, CALM_MS, OUTAGE_CALM_MS] = [100, 300, 200];

@@ -1,12 +1,12 @@
 // Draws the state of the stage Build (state.ts) into the page, whenever workbench.ts performs a `show` effect. The task,
 // the run, the hints, the finish and the footer have files of their own.
-import { formatAddress, MY_CODE } from '../../address.ts';
 import { progressText } from '../../../../teaching/projects/progress.ts';
 import type { RecordedCall } from '../../../../engine/counterexample/code-listing/recording.ts';
 import { element, fill } from '../../../../web/dom.ts';
 import { isProjected } from '../../../../web/storage.ts';
 import { type Html, html } from '../../../../web/html.ts';
 import { ICONS } from '../../../../web/icons.ts';
+import { showViewing } from './code-view.ts';
 import type { Editor } from './editor/editor.ts';
 import { showFinish } from './result/finish.ts';
 import { headlineOf } from './result/headline.ts';
@@ -30,13 +30,12 @@ import { findFunctionLines } from './editor/function-lines.ts';
 import { parseLocation } from '../../../../engine/counterexample/failure-facts.ts';
 
 /** Draws what stays the same as long as an exercise is open. */
-export function showExercise({ exercise }: State): void {
-  const { id, title, file, testFile, lab } = exercise;
+export function showExercise(state: State): void {
+  const { title, file, testFile } = state.exercise;
+  showViewing(state);
   element('build-title').textContent = `${title}: Build`;
   element('linked').textContent = '';
   element('name').textContent = file;
-  element('to-lab').hidden = lab === undefined;
-  element<HTMLAnchorElement>('to-lab').href = formatAddress(id, 'lab', MY_CODE);
   element('tests').hidden = testFile === undefined;
 }
 

@@ -8,6 +8,7 @@ export function judgeCode(
   { tests, file }: PageExercise,
   code: string,
   timeoutMs: number,
+  skipsTodo = false,
 ): Promise<{ readonly outcomes: readonly Outcome[]; readonly end: ThreadMessage }> {
   return new Promise((resolve) => {
     const outcomes = new Map<string, Outcome>();
@@ -18,6 +19,6 @@ export function judgeCode(
       resolve({ outcomes: [...outcomes.values()], end: report });
     });
     const attempt = { code, path: file };
-    worker.run({ tests, attempt, first: undefined, ask: undefined }, timeoutMs);
+    worker.run({ tests, attempt, skipsTodo, first: undefined, ask: undefined }, timeoutMs);
   });
 }

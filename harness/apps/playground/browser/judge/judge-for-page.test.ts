@@ -31,7 +31,7 @@ async function sharedAndOpened(fault: object, version = 'new') {
   const state = initialState(exercise, 'my code');
   const outcome = { ...searched, failing: { values: [[fault]], runSeed: 1, before: [1] } };
   const link = linkOf({ ...state, outcomes: new Map([[outcome.id, outcome]]) });
-  const came = await fromLink(`#01=${await encodeLink(link!)}`, { ...exercise, version }, '');
+  const came = await fromLink(`#01=${await encodeLink(link!)}`, { ...exercise, version });
   const result = judgeForPage(guarantee!, (came as FromLink).link.replay);
   const [, ...effects] = updateState(state, {
     kind: 'reported',

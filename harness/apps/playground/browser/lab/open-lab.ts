@@ -1,8 +1,7 @@
 // Decides where a lab opens and with whose code, and keeps the page's address up to date.
 import { formatAddress, MY_CODE, type StagePlace } from '../../address.ts';
-import { AttemptDraft } from '../build/draft.ts';
 import { fromLink } from '../build/incoming.ts';
-import { readVisitorFile, replaceVisitorFile } from '../build/workbench.ts';
+import { readVisitorFile } from '../build/workbench.ts';
 import type { PageExercise } from '../exercise.ts';
 import { isAnswered } from '../site/progress.ts';
 import { formatLabPath, type LabPlace, parseLabPath, startLabAt } from './lab-path.ts';
@@ -65,15 +64,8 @@ function findPlace(id: string, lab: PageLab, path: string): { place: LabPlace; n
 
 /** Makes the code of a link "My code". An untouched stub could show nothing, so then the lab begins with ours. */
 export async function takeCodeToLab(exercise: PageExercise, link: string): Promise<LabArrival> {
-  const before = new AttemptDraft(exercise);
-  const came = await fromLink(`#${exercise.id}=${link}`, exercise, before.text);
-  if (typeof came === 'string') return { notice: came, isMine: false };
-  const isNew = came.code !== before.text;
-  if (isNew) replaceVisitorFile(exercise, came.code);
-  return {
-    notice: isNew && !before.isUntouched ? KEPT : '',
-    isMine: !new AttemptDraft(exercise).isUntouched,
-  };
+  const came = await fromLink(`#${exercise.id}=${link}`, exercise);
+  return { notice: typeof came === 'string' ? came : KEPT, isMine: false };
 }
 
 const KEPT =

@@ -6,7 +6,9 @@ import { ICONS, progressMark } from '../../../../web/icons.ts';
 import { kataStore } from '../../../../web/storage.ts';
 import { formatAddress } from '../../address.ts';
 import type { OutlineEntry, SiteOutline } from './outline.ts';
-import { countBrokenRules, hasAttempt, hasBegun, isDone, pointsOf } from './progress.ts';
+import { showOwnWork } from './own-work.ts';
+import { isDone, scoreOf } from './points.ts';
+import { countBrokenRules, hasAttempt, hasBegun } from './progress.ts';
 
 /** In a room, the page leads to `roomExercise`, the id of the exercise that the class is at. */
 export function showHome(
@@ -18,6 +20,7 @@ export function showHome(
   const ofRoom = exercises.find(({ id }) => id === roomExercise);
   const current = ofRoom ?? open.find(hasBegun) ?? open[0];
   fill('first-steps', firstSteps(exercises, current));
+  showOwnWork(entries.some(({ id }) => hasAttempt(id)));
   element('course').hidden = exercises.length === 0;
   const saved = kataStore.canSave() ? ', saved in this browser' : NOT_SAVED;
   fill(
@@ -72,7 +75,8 @@ function pathItem(entry: OutlineEntry, isCurrent: boolean): Html {
 
 function attemptProgress({ id }: OutlineEntry): Html | '' {
   if (isDone(id) || !hasAttempt(id)) return '';
-  return html`<b>${pointsOf(id)} of 100 points</b>`;
+  const score = scoreOf(id);
+  return html`<b>${score ? `${score.points} of 100 points` : 'not tested yet'}</b>`;
 }
 
 function rulesProgress(entry: OutlineEntry): Html | '' {

@@ -2,9 +2,10 @@
 import { kataStore } from '../../../../web/storage.ts';
 import { brokenRules } from '../../../tour/browser/wins.ts';
 import type { OutlineEntry, ExerciseStage } from './outline.ts';
+import { isDone } from './points.ts';
 
-/** Somebody has gone on from a lesson, has caused an outage, has had green code, or has answered a lab's question. */
-type Milestone = 'read' | 'caused' | 'done' | `answered:${string}`;
+/** Somebody has gone on from a lesson, has caused an outage, or has answered a lab's question. */
+type Milestone = 'read' | 'caused' | `answered:${string}`;
 
 export function markMilestone(id: string, milestone: Milestone): void {
   kataStore.set(`${id}:${milestone}`, 'yes');
@@ -13,11 +14,6 @@ export function markMilestone(id: string, milestone: Milestone): void {
 
 function hasReached(id: string, milestone: Milestone): boolean {
   return kataStore.get(`${id}:${milestone}`) !== undefined;
-}
-
-/** Whether an exercise has been green in this browser. */
-export function isDone(id: string): boolean {
-  return hasReached(id, 'done');
 }
 
 export function isAnswered(id: string, questionId: string): boolean {
@@ -44,15 +40,6 @@ export function isStageDone(entry: OutlineEntry, stage: ExerciseStage): boolean 
 export function hasBegun(entry: OutlineEntry): boolean {
   if (entry.labQuestions?.some((each) => isAnswered(entry.id, each))) return true;
   return hasAttempt(entry.id) || hasReached(entry.id, 'read') || countBrokenRules(entry) > 0;
-}
-
-/** The points of an exercise's draft, when it was last judged. */
-export function pointsOf(id: string): number {
-  return Number(kataStore.get(`${id}:points`)) || 0;
-}
-
-export function keepPoints(id: string, points: number): void {
-  if (points !== pointsOf(id)) kataStore.set(`${id}:points`, String(points));
 }
 
 /** Has the bar redraw its ticks. It belongs to the page's first script, which the stages can't import. */

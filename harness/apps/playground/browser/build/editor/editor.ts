@@ -1,9 +1,15 @@
 // The code editor of the stage Build. It wraps CodeMirror, so that workbench.ts only deals with texts, lines and steps.
-import { defaultKeymap, history, historyKeymap, indentWithTab } from '@codemirror/commands';
+import {
+  defaultKeymap,
+  history,
+  historyKeymap,
+  indentWithTab,
+  isolateHistory,
+} from '@codemirror/commands';
 import { typescriptLanguage } from '@codemirror/lang-javascript';
 import { bracketMatching, indentOnInput, syntaxHighlighting } from '@codemirror/language';
 import { openSearchPanel, search, searchKeymap } from '@codemirror/search';
-import { EditorState, type Extension, Prec } from '@codemirror/state';
+import { Annotation, EditorState, type Extension, Prec } from '@codemirror/state';
 import { drawSelection, EditorView, gutters, keymap, lineNumbers } from '@codemirror/view';
 import { classHighlighter } from '@lezer/highlight';
 import type { CompilerError } from '../../../../../teaching/attempt/type-errors.ts';
@@ -45,6 +51,15 @@ const marks: Extension = [
   ),
 ];
 
+interface EditedFile {
+  /** The exercise's id. */
+  readonly id: string;
+  readonly file: string;
+}
+
+/** Marks a change that the listener has asked for, and needn't hear about. */
+const isOpening = Annotation.define<true>();
+
 /** The editor, with one file at a time in it. */
 export class Editor {
   readonly #view = new EditorView({
@@ -54,6 +69,8 @@ export class Editor {
   });
   readonly #listener: EditorListener;
   readonly #typeSupport: Extension;
+  /** The exercise whose code was edited last, and that code's state while a read-only text is shown in its place. */
+  #editable: { readonly id: string; readonly hidden?: EditorState } | undefined;
 
   /** @param types The language service, if the page has one */
   constructor(listener: EditorListener, types: Types | undefined) {
@@ -85,7 +102,27 @@ export class Editor {
     return doc.lineAt(selection.main.head).number;
   }
 
-  open(file: string, text: string): void {
+  /**
+   * Shows a text for editing. If it's for the exercise that was edited last, Undo leads back to the text before.
+   *
+   * @returns whether that's so
+   */
+  open({ id, file }: EditedFile, text: string): boolean {
+    const last = this.#editable;
+    this.#editable = { id };
+    if (last?.id !== id) this.#begin(file, text, []);
+    else if (last.hidden) this.#view.setState(last.hidden);
+    this.replace(text, [isOpening.of(true)]);
+    return last?.id === id;
+  }
+
+  /** Shows a text that can't be changed. */
+  openReadOnly({ file }: EditedFile, text: string): void {
+    this.#editable &&= { hidden: this.#view.state, ...this.#editable };
+    this.#begin(file, text, [EditorState.readOnly.of(true), EditorView.editable.of(false)]);
+  }
+
+  #begin(file: string, text: string, access: Extension): void {
     const run = (): boolean => {
       this.#listener.asked();
       return true;
@@ -103,6 +140,7 @@ export class Editor {
         extensions: [
           Prec.highest(keymap.of(keys)),
           keymap.of([indentWithTab, ...searchKeymap, ...historyKeymap, ...defaultKeymap]),
+          access,
           history(),
           search({ top: true }),
           this.#typeSupport,
@@ -119,7 +157,8 @@ export class Editor {
             'aria-describedby': 'leave',
             tabindex: '0',
           }),
-          EditorView.updateListener.of(({ docChanged, selectionSet, state }) => {
+          EditorView.updateListener.of(({ docChanged, selectionSet, state, transactions }) => {
+            if (transactions.some((it) => it.annotation(isOpening))) return;
             if (docChanged) this.#listener.changed(state.doc.toString());
             else if (selectionSet) this.#listener.moved();
           }),
@@ -128,19 +167,22 @@ export class Editor {
     );
   }
 
-  /**
-   * Replaces the text, in a way that Undo can revert. Only the part that differs changes, so the cursor stays if it
-   * can.
-   */
-  replace(text: string): void {
+  /** Replaces the text as one step that Undo can revert, and puts the cursor where the two texts begin to differ. */
+  replace(text: string, annotations: readonly Annotation<true>[] = []): void {
     const now = this.#view.state.doc.toString();
+    if (now === text) return;
     let from = 0;
     while (from < now.length && now[from] === text[from]) from++;
     let same = 0;
     const most = Math.min(now.length, text.length) - from;
     while (same < most && now.at(-1 - same) === text.at(-1 - same)) same++;
     const insert = text.slice(from, text.length - same);
-    this.#view.dispatch({ changes: { from, to: now.length - same, insert } });
+    this.#view.dispatch({
+      changes: { from, to: now.length - same, insert },
+      // The old selection would be stretched over the new text, and the next key would delete all of that.
+      selection: { anchor: from },
+      annotations: [isolateHistory.of('full'), ...annotations],
+    });
   }
 
   /**
@@ -197,6 +239,12 @@ export class Editor {
     view.dispatch({ effects: setLitCalls.of(fitting) });
     if (fitting[0] && !view.hasFocus && !state.field(solutionLines))
       scrollToLines(view, findCallLines(fitting[0], state.doc));
+  }
+
+  /** Scrolls to the cursor. */
+  showCursor(takesFocus: boolean): void {
+    const { anchor, head } = this.#view.state.selection.main;
+    this.#select(anchor, head, takesFocus);
   }
 
   openSearch(): void {

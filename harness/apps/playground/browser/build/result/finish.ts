@@ -8,6 +8,7 @@ import { formatAddress, MY_CODE } from '../../../address.ts';
 import { shortNameOf } from '../../exercise.ts';
 import { finishesCore, onwardChoices } from '../../onward.ts';
 import { exercises } from '../../page-data.ts';
+import { isDone } from '../../site/points.ts';
 import { carryOnPage } from '../carry-on-page.ts';
 import { exploredOutcome, outcomesInOrder, paneOf, type State } from '../state.ts';
 import { currentPage } from '../task/task.ts';
@@ -16,7 +17,7 @@ export function showFinish(state: State): void {
   const [isGreen, { outage }] = [paneOf(state) === 'green', state.exercise];
   fill('figures', isGreen && !outage ? figuresOf(state) : '');
   fill('about', isGreen && outage ? new Html(outage.lesson) : '');
-  fill('onward', isGreen ? waysOnward(state) : '');
+  fill('onward', isGreen && !state.viewing ? waysOnward(state) : '');
 }
 
 function figuresOf(state: State): readonly Html[] {
@@ -55,6 +56,8 @@ function waysOnward(state: State): Html {
       ),
     );
   const { offer, into = '' } = carryOnPage(carryFrom(exercise))?.carry ?? {};
+  const isFirstDone =
+    !exercise.outage && exercises.every((it) => it === exercise || it.outage || !isDone(it.id));
   return html`${exercise.outage ? '' : why}
     <ul class="choices">
       ${page ? action(html`data-step="${page.key}"`, 'Back to the task', `Read the rest of “${page.title}”.`) : ''}
@@ -64,6 +67,7 @@ function waysOnward(state: State): Html {
       ${exercise.outage ? action(html`data-link`, 'Send this to a colleague', 'The link has the outage, without your fix.') : ''}
       ${offer ? action(html`data-carry="${into}"`, offer, 'Begin the project with this code in it.') : ''}
       ${onwardChoices(exercise)}${blanks}
+      ${isFirstDone ? action(html`data-backup`, 'Make a backup', 'A browser may clear your code, so download it when you stop.') : ''}
     </ul>`;
 }
 

@@ -21,6 +21,8 @@ export function headlineOf(state: State): Headline {
   const achieved = shownAchievement(state)?.sentence;
   if (pane === 'green') {
     const [built = 'it', survived = NOTHING_BROKE] = BUILT[exercise.id] ?? [];
+    if (exercise.outage === undefined && state.viewing)
+      return ['This code is green.', 'Every guarantee holds for it.', 'good'];
     if (exercise.outage === undefined) return [`You built ${built}!`, achieved ?? survived, 'good'];
     const [outcome] = state.outcomes.values();
     const more = `Model checking tried every order of events, in ${outcome?.explored?.states ?? 0} states.`;

@@ -2,17 +2,27 @@
 import { copyLink } from '../../../../../web/copy-link.ts';
 import { html } from '../../../../../web/html.ts';
 import { encodeLink } from '../../../link.ts';
-import { AttemptDraft } from '../draft.ts';
 import { type PageExercise, shortNameOf } from '../../exercise.ts';
 import { BEYOND } from './headline.ts';
 import type { ManualRun } from '../../judge/play.ts';
 import { formatAddress, WHAT_IF } from '../../../address.ts';
-import { takeToWorkbench } from '../workbench.ts';
+import { readShownCode, takeToWorkbench } from '../workbench.ts';
 import { WalkGame, type WalkSetup } from '../../break/walk-game.ts';
 
 /** Shows the game, after the moves that `run` encodes. Returns a function that ends the game's worker. */
-export function mountWhatIf(screen: HTMLElement, exercise: PageExercise, run: string): () => void {
-  const [name, code] = [shortNameOf(exercise), new AttemptDraft(exercise).text];
+export function mountWhatIf(
+  screen: HTMLElement,
+  exercise: PageExercise,
+  run: string,
+  hasLeftRun: boolean,
+): () => void {
+  const name = shortNameOf(exercise);
+  const { code, viewing } = readShownCode(exercise);
+  const whose = viewing
+    ? { link: "the link's code", version: 'that version' }[viewing.kind]
+    : 'your code';
+  const back =
+    viewing?.kind === 'link' ? `#${name}=${viewing.encoded}` : formatAddress(name, 'build');
 
   const share = async ({ route }: ManualRun) => {
     const link = await encodeLink({
@@ -21,7 +31,7 @@ export function mountWhatIf(screen: HTMLElement, exercise: PageExercise, run: st
       guarantee: game.guarantee,
       route,
     });
-    return `${await copyLink(`#${name}=${link}`)} Your code is in it, too.`;
+    return `${await copyLink(`#${name}=${link}`)} The code is in it, too.`;
   };
 
   const view: WalkSetup['view'] = (play) => {
@@ -34,9 +44,9 @@ export function mountWhatIf(screen: HTMLElement, exercise: PageExercise, run: st
       <button type="button" class="button primary" name="showLines">${SHOW_LINES}</button>`;
     return {
       context: exercise.title,
-      heading: play.sentence === undefined ? 'What if…?' : 'This run breaks your code',
-      lead: html`This is your code, and you choose what happens to it.
-        <a href="${formatAddress(name, 'build')}">Back to the editor</a>`,
+      heading: play.sentence === undefined ? 'What if…?' : `This run breaks ${whose}`,
+      lead: html`${hasLeftRun ? LEFT_RUN : ''} This is ${whose}, and you choose what happens to it.
+        <a href="${back}">Back to the editor</a>`,
       position: play.position,
       actions: game.waysBack(play),
       moreActions: [
@@ -61,4 +71,6 @@ export function mountWhatIf(screen: HTMLElement, exercise: PageExercise, run: st
   return () => game.close();
 }
 
+const LEFT_RUN =
+  "The run that you saw can't be continued here, so this is a new one, in a small cluster of its own.";
 const SHOW_LINES = 'Show this run in the editor';

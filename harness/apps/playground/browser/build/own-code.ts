@@ -1,0 +1,191 @@
+// What the visitor can do with their code as a whole: replace it, look at its versions, restore one, and open files.
+// work/drafts.ts keeps the code safe, and this file brings the result into Build and says what has happened.
+import { element, fill } from '../../../../web/dom.ts';
+import { formatAddress } from '../../address.ts';
+import type { Link } from '../../link.ts';
+import { type PageExercise, shortNameOf } from '../exercise.ts';
+import { exercises } from '../page-data.ts';
+import type { WorkAction } from '../site/own-work.ts';
+import { announceProgress } from '../site/progress.ts';
+import { drafts, isOwnWork } from '../work/drafts.ts';
+import { ORIGINS } from '../work/versions.ts';
+import { carryWhileHere } from './carry-on-page.ts';
+import { showNote } from './code-view.ts';
+import { copyFromCourse, downloadAll, openDownload } from './downloads.ts';
+import { fromFile } from './incoming.ts';
+import type { State, Viewing } from './state.ts';
+import { showVersions } from './versions-view.ts';
+
+/** What this file needs of Build. */
+export interface Bench {
+  readonly state: State;
+  /** Until an exercise is opened, `state` is only a placeholder. */
+  readonly hasOpened: boolean;
+  /** Shows an exercise afresh, with the visitor's code unless there's a text to look at. */
+  open(exercise: PageExercise, text?: string, viewing?: Viewing): void;
+  /** Puts the visitor's stored code into the editor, and leaves the rest of the screen as it is. */
+  showStored(text: string): void;
+  showRunOf(link: Link): void;
+  showNextStep(): void;
+}
+
+export class OwnCode {
+  readonly #bench: Bench;
+  /** The code that was replaced last, which the note's "Bring back" restores. */
+  #lastReplaced = '';
+  #hasAskedToPersist = false;
+
+  constructor(bench: Bench) {
+    this.#bench = bench;
+  }
+
+  /** Saves what the visitor has typed. `before` is what the editor showed before that. */
+  save(text: string, before: string): void {
+    const { exercise } = this.#bench.state;
+    element('linked').textContent = '';
+    // Without a clipboard, "Share" leaves its link in the address. A reload mustn't show that older code.
+    if (location.hash.includes('=')) dropLinkFromAddress(exercise);
+    void drafts.type(exercise, text, before).then((hasKept) => hasKept && showNote(OTHER_TAB));
+    // Firefox puts this question to the visitor, so it waits until they have something to lose.
+    if (!this.#hasAskedToPersist) void navigator.storage?.persist?.().catch(() => false);
+    this.#hasAskedToPersist = true;
+  }
+
+  /** Opens an exercise with the visitor's present code. */
+  show(exercise = this.#bench.state.exercise): void {
+    this.#bench.open(exercise);
+    if (location.hash.includes('=')) dropLinkFromAddress(exercise);
+    location.hash = formatAddress(shortNameOf(exercise), 'build');
+  }
+
+  /** Shows the stored code, if something other than the editor has changed it. */
+  followDraft(): void {
+    const { state, hasOpened } = this.#bench;
+    const text = drafts.textOf(state.exercise);
+    if (hasOpened && text !== state.text) this.#bench.showStored(text);
+  }
+
+  async startOver(): Promise<void> {
+    const { exercise } = this.#bench.state;
+    await this.#replace(exercise, exercise.stub, ORIGINS.startOver);
+  }
+
+  async startBlank(exercise: PageExercise): Promise<void> {
+    await this.#replace(exercise, exercise.blank ?? exercise.stub, ORIGINS.blank);
+  }
+
+  /** Opens an exercise with the visitor's earlier code in it, or says why that isn't carried. */
+  async startCarried(id: string): Promise<void> {
+    const result = await carryWhileHere(id, this.#bench.state, showNote);
+    if (result === undefined) return;
+    const { into, text, sentence } = result;
+    if (text === undefined) return showNote(sentence);
+    if (await this.#replace(into, text, ORIGINS.carry, { sentence })) this.#bench.showNextStep();
+  }
+
+  /** A given answer changes only a line, so everything else on the screen stays as it is. */
+  async takeAnswer(text: string): Promise<void> {
+    const { exercise, viewing } = this.#bench.state;
+    const options = viewing ? {} : { show: () => this.followDraft() };
+    await this.#replace(exercise, text, ORIGINS.answer, options);
+  }
+
+  /** Makes the code that the visitor is looking at their own. */
+  async takeViewed(): Promise<void> {
+    const { exercise, text, viewing } = this.#bench.state;
+    if (viewing?.kind === 'version') await this.#restore(text);
+    else if (viewing && (await this.#replace(exercise, text, ORIGINS.link)))
+      this.#bench.showRunOf(viewing.link);
+  }
+
+  bringBack(): Promise<void> {
+    return this.#restore(this.#lastReplaced);
+  }
+
+  showVersions(): Promise<void> {
+    const { exercise } = this.#bench.state;
+    return showVersions(exercise, {
+      look: (version) => {
+        dropLinkFromAddress(exercise);
+        this.#bench.open(exercise, version.text, { kind: 'version', version });
+      },
+      restore: ({ text }) => void this.#restore(text),
+    });
+  }
+
+  /** Does what a button about the visitor's work says. For `open`, they have chosen the files. */
+  async manage(action: WorkAction): Promise<void> {
+    if (action === 'open') return this.#openFiles();
+    const sentence = await (action === 'download'
+      ? downloadAll()
+      : copyFromCourse(action.slice('copy '.length)));
+    this.#reopenIfChanged();
+    tell(sentence);
+  }
+
+  async #openFiles(): Promise<void> {
+    const field = element<HTMLInputElement>('files');
+    const files = [...(field.files ?? [])];
+    field.value = '';
+    const sentences: string[] = [];
+    for (const file of files) {
+      if (/\.(?:zip|json(?:\.txt)?)$/i.test(file.name)) {
+        sentences.push(await openDownload(file));
+        this.#reopenIfChanged();
+        continue;
+      }
+      const came = await fromFile(file, exercises, this.#bench.state.exercise);
+      if (typeof came === 'string') sentences.push(came);
+      else if (!(await this.#replace(came.exercise, came.code, ORIGINS.file))) return;
+    }
+    if (sentences.length > 0) tell(sentences.join(' '));
+  }
+
+  #reopenIfChanged(): void {
+    const { exercise, text, viewing } = this.#bench.state;
+    if (this.#bench.hasOpened && !viewing && text !== drafts.textOf(exercise))
+      this.#bench.open(exercise);
+  }
+
+  async #restore(text: string): Promise<void> {
+    await this.#replace(this.#bench.state.exercise, text, ORIGINS.restore);
+  }
+
+  /**
+   * Makes a text the visitor's code, and tells them what has become of the code that they had. Resolves to whether that
+   * has worked. `show` brings the new code into the editor.
+   */
+  async #replace(
+    exercise: PageExercise,
+    text: string,
+    origin: string,
+    { sentence = '', show = () => this.show(exercise) } = {},
+  ): Promise<boolean> {
+    const before = drafts.textOf(exercise);
+    if (!(await drafts.replace(exercise, text, origin))) {
+      tell(NO_SPACE, 'download all');
+      return false;
+    }
+    show();
+    announceProgress();
+    this.#lastReplaced = before;
+    if (before === text || !isOwnWork(exercise, before)) showNote(sentence);
+    else showNote(`${sentence} ${KEPT}`.trim(), 'bring back');
+    return true;
+  }
+}
+
+export function dropLinkFromAddress(exercise: PageExercise): void {
+  history.replaceState(null, '', formatAddress(shortNameOf(exercise), 'build'));
+}
+
+/** Files can be opened on the home page as well as in Build, so this says something wherever the visitor is. */
+function tell(sentence: string, offer?: 'download all'): void {
+  if (element('home').hidden) showNote(sentence, offer);
+  else fill('work-note', sentence);
+}
+
+const KEPT = 'Your earlier code is kept under "More", in "Versions".';
+const OTHER_TAB = 'Another tab had other code, which is kept under "More", in "Versions".';
+const NO_SPACE =
+  "This browser's storage is full or off, so your code wasn't replaced. Download it, to be safe.";

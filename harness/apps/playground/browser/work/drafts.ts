@@ -1,0 +1,95 @@
+// The visitor's present code for each exercise. All changes to it go through this file, which has one rule: before
+// anything but typing overwrites their code, that code is saved as a version. If it can't be, nothing is overwritten.
+import { digestText } from '../../../../engine/text/digest.ts';
+import { kataStore, type PrefixedStorage } from '../../../../web/storage.ts';
+import type { PageExercise } from '../exercise.ts';
+import { keepScore, type Score, scoreOf } from '../site/points.ts';
+import { openVersionDatabase, ORIGINS, type VersionDatabase, VersionHistory } from './versions.ts';
+
+export type DraftExercise = Pick<PageExercise, 'id' | 'stub' | 'blank'>;
+
+/** The stub and the blank class have none of the visitor's work in them. */
+export function isOwnWork({ stub, blank }: DraftExercise, text: string): boolean {
+  return text !== stub && text !== blank;
+}
+
+export class Drafts {
+  readonly store: PrefixedStorage;
+  readonly versions: VersionHistory;
+  /** For each exercise, the saved text that this tab's typing continues. Any other saved text is from another tab. */
+  readonly #bases = new Map<string, string>();
+
+  constructor(store: PrefixedStorage, database: VersionDatabase = openVersionDatabase()) {
+    this.store = store;
+    this.versions = new VersionHistory(store, database);
+  }
+
+  textOf({ id, stub }: DraftExercise): string {
+    return this.store.get(id) ?? stub;
+  }
+
+  /**
+   * Saves what the visitor has typed. `before` is what their editor showed before that. This doesn't wait for anything,
+   * unless another tab has saved code that this one hasn't seen, which becomes a version first.
+   *
+   * @returns whether it has made such a version
+   */
+  async type(exercise: DraftExercise, text: string, before: string): Promise<boolean> {
+    const { id } = exercise;
+    if (!this.store.isUnsaved(id)) this.#bases.set(id, before);
+    this.store.hold(id, text);
+    let hasKept = false;
+    // A later key may have saved everything while this one waited.
+    while (this.store.isUnsaved(id)) {
+      const saved = this.store.getSaved(id);
+      if (saved === undefined || saved === this.#bases.get(id) || !isOwnWork(exercise, saved)) {
+        this.store.set(id, this.textOf(exercise));
+        break;
+      }
+      if (!(await this.#keep(exercise, saved, ORIGINS.otherTab))) break;
+      this.#bases.set(id, saved);
+      hasKept = true;
+    }
+    return hasKept;
+  }
+
+  /** Makes other code the visitor's. Resolves to false, and leaves their code as it is, if the storage is full or off. */
+  async replace(exercise: DraftExercise, text: string, origin: string): Promise<boolean> {
+    const { id, stub } = exercise;
+    const kept = new Set([text]);
+    // The visitor may type, here or in another tab, while a version is being saved.
+    for (;;) {
+      const texts = [this.store.getSaved(id) ?? stub, this.textOf(exercise)];
+      const atRisk = texts.find((each) => isOwnWork(exercise, each) && !kept.has(each));
+      if (atRisk === undefined) break;
+      if (!(await this.#keep(exercise, atRisk, origin))) return false;
+      kept.add(atRisk);
+    }
+    if (this.store.trySave(id, text) || text === this.textOf(exercise)) return true;
+    if (isOwnWork(exercise, this.textOf(exercise))) return false;
+    // There's nothing to lose here, so somebody whose browser saves nothing can still open their download.
+    this.store.hold(id, text);
+    return true;
+  }
+
+  /** Stores what the tests say about a text. The first green one becomes a version, so that a tick can be restored. */
+  async recordScore(exercise: DraftExercise, text: string, score: Score): Promise<void> {
+    keepScore(exercise.id, { ...score, digest: digestText(text) }, this.store);
+    if (!score.isGreen) return;
+    const versions = await this.versions.list(exercise.id);
+    if (versions?.every(({ points }) => points !== score.points))
+      await this.#keep(exercise, text, ORIGINS.green, score.points);
+  }
+
+  #keep(
+    exercise: DraftExercise,
+    text: string,
+    origin: string,
+    points = text === this.textOf(exercise) ? scoreOf(exercise.id, this.store)?.points : undefined,
+  ): Promise<boolean> {
+    return this.versions.add(exercise.id, [{ text, origin, time: Date.now(), points }]);
+  }
+}
+
+/** The drafts of the course on this page. */
+export const drafts = new Drafts(kataStore);
