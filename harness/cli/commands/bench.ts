@@ -9,6 +9,7 @@ import { compareTactics } from '../../dev/bench/planted/tactics.ts';
 import { timeProjector } from '../../dev/bench/room.ts';
 import { measureSeeds } from '../../dev/bench/seeds.ts';
 import { suspects } from '../../dev/bench/suspects.ts';
+import { timeVersions } from '../../dev/bench/versions.ts';
 import { firstReds, wholeTests } from '../../dev/bench/waiting.ts';
 import { environment, print, setExitCode } from '../../base/invocation.js';
 import { UserError } from '../../base/user-error.js';
@@ -18,6 +19,7 @@ const BENCHMARKS = [
   'tests',
   'saves',
   'editor',
+  'versions',
   'labs',
   'room',
   'suspects',
@@ -31,7 +33,7 @@ export const command = new Command()
   .addArgument(
     new Argument(
       '[what]',
-      "measures instead the wait for a whole run, the wait from a save to a counterexample, the wait for a type error in the browser, the wait for a lab to redraw, the wait for a room's projector, how often a failure shows the faulty line, how many planted bugs fuzz finds, how reliably the test files' opening properties find classic mistakes, or whether the solutions pass with any seed",
+      "measures instead the wait for a whole run, the wait from a save to a counterexample, the wait for a type error in the browser, what many versions cost there, the wait for a lab to redraw, the wait for a room's projector, how often a failure shows the faulty line, how many planted bugs fuzz finds, how reliably the test files' opening properties find classic mistakes, or whether the solutions pass with any seed",
     ).choices(BENCHMARKS),
   )
   .argument('[which]', 'only this exercise. For bugs: a seed')
@@ -42,6 +44,7 @@ export const command = new Command()
     if (what === 'bugs') return findBugs(query);
     if (what === 'room') return timeProjector(printLine, findExercise(query ?? '02'));
     if (what === 'editor') return editorErrors(printLine, findExercise(query ?? '22'));
+    if (what === 'versions') return timeVersions(printLine);
     const chosen = query === undefined ? exercises() : [findExercise(query)];
     if (what !== 'openings' && what !== 'seeds')
       return { tests: wholeTests, saves: firstReds, labs: timeLabRedraws, suspects }[what](
