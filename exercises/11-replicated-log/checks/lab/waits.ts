@@ -1,5 +1,6 @@
 // How long a write waited in a run, and for what.
 import type { Growth, Run, Write } from './run.ts';
+import { FIRST_LEADER } from './settings.ts';
 
 export const endOf = ({ confirmed }: Write, { untilMs }: Run) => confirmed?.atMs ?? untilMs;
 
@@ -7,14 +8,36 @@ export const waitOf = (write: Write, run: Run) => endOf(write, run) - write.sent
 
 export const majorityOf = ({ distances }: Run) => Math.floor(distances.size / 2) + 1;
 
-/** What the cluster lacked while a write waited, if that was more than a reply. */
-export function findObstacle(write: Write, run: Run): 'no majority' | 'no leader' | undefined {
-  const isWaitingAt = (ms: number) => write.sentMs <= ms && ms < endOf(write, run);
-  const countUp = (ms: number) =>
-    run.distances.size - run.crashes.filter(({ from, to }) => from <= ms && ms < to).length;
-  const moments = [write.sentMs, ...run.crashes.map(({ from }) => from)].filter(isWaitingAt);
-  if (moments.some((ms) => countUp(ms) < majorityOf(run))) return 'no majority';
-  return run.newLeaders.some(({ atMs }) => isWaitingAt(atMs)) ? 'no leader' : undefined;
+/** A part of a write's wait, and what the cluster lacked during it, if that was more than a reply. */
+export interface Stretch {
+  readonly from: number;
+  readonly to: number;
+  readonly obstacle: 'no majority' | 'no leader' | undefined;
+}
+
+/** Divides a write's wait wherever its reason changes. */
+export function divideWait(write: Write, run: Run): readonly Stretch[] {
+  const endMs = endOf(write, run);
+  const changes = [
+    ...run.crashes.flatMap(({ from, to }) => [from, to]),
+    ...run.newLeaders.map(({ atMs }) => atMs),
+  ].filter((ms) => write.sentMs < ms && ms < endMs);
+  const starts = [write.sentMs, ...changes.toSorted((a, b) => a - b)]
+    .map((from) => ({ from, obstacle: findObstacle(from, run) }))
+    .filter(({ obstacle }, nth, all) => nth === 0 || obstacle !== all[nth - 1]!.obstacle);
+  return starts.map((start, nth) => ({ ...start, to: starts[nth + 1]?.from ?? endMs }));
+}
+
+function findObstacle(ms: number, run: Run): Stretch['obstacle'] {
+  const { distances, crashes, newLeaders } = run;
+  const down = crashes.filter(({ from, to }) => from <= ms && ms < to);
+  if (distances.size - down.length < majorityOf(run)) return 'no majority';
+  // A leader that has crashed comes back as a follower.
+  const leader = newLeaders.findLast(({ atMs }) => atMs <= ms) ?? { id: FIRST_LEADER, atMs: 0 };
+  const hasCrashed = crashes.some(
+    ({ id, from }) => id === leader.id && leader.atMs <= from && from <= ms,
+  );
+  return hasCrashed ? 'no leader' : undefined;
 }
 
 /** Whether a write was still waiting for a follower's new entries when the follower's reply arrived. */
