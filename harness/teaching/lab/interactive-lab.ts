@@ -2,7 +2,7 @@
 // `interactiveLab`, a function that gets the exports of the attendee's file or of the solution, and returns this.
 // That function mustn't run any of their code yet, so that a lab can be shown although a step is still to do.
 import type { LabControl, LabSettings } from './controls.ts';
-import type { LabTimeline } from './lab-timeline.ts';
+import type { LabLook, LabTimeline } from './lab-timeline.ts';
 
 /** What a run has measured. Questions and tables are computed from it, and it's a row of the CSV. */
 export type LabFacts = Readonly<Record<string, number | string | boolean>>;
@@ -50,6 +50,8 @@ export interface LabQuestion<Settings = LabSettings, Facts = LabFacts> {
   goals(run: JudgedLabRun<Settings, Facts>): Readonly<Record<string, boolean>>;
   /** Set if the question asks whether something can happen, which one run proves. Any other win needs all seeds. */
   readonly isOnceEnough?: true;
+  /** The looks of the marks that the close-up should be about, the most important first. By default, the picture chooses. */
+  readonly closeUpOf?: readonly LabLook[];
   readonly hint: string;
   /** One way to win, as changes to the question's start. */
   readonly answer: Partial<Settings> | 'impossible';

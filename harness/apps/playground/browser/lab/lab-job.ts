@@ -18,6 +18,7 @@ import {
   type QuestionVerdict,
   rememberFacts,
 } from '../../../../teaching/lab/judge-question.ts';
+import { moveCloseUp } from '../../../../teaching/lab/lab-timeline.ts';
 import { loadCompiledLab } from '../../load-compiled-lab.ts';
 
 export interface PageLabJob {
@@ -55,10 +56,11 @@ export async function runPageLabJob(
   try {
     const { lab, measure } = (loaded ??= await load(job, evaluate));
     const outcome = lab.run(settings, seed);
-    report({ kind: 'outcome', outcome });
     const measureOthers: MeasureFacts = (others, otherSeed) =>
       others === settings && otherSeed === seed ? outcome.facts : measure(others, otherSeed);
     const question = lab.questions.find(({ id }) => id === questionId);
+    const picture = moveCloseUp(outcome.picture, question?.closeUpOf);
+    report({ kind: 'outcome', outcome: { ...outcome, picture } });
     report({
       kind: 'judged',
       verdict: question && judgeQuestion(lab, question, settings, seed, measureOthers),

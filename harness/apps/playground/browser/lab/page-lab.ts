@@ -9,6 +9,6 @@ export interface PageLab extends Pick<InteractiveLab, 'model' | 'controls' | 'st
   readonly questions: readonly PageLabQuestion[];
 }
 
-export interface PageLabQuestion extends Omit<LabQuestion, 'goals' | 'explanations'> {
+export interface PageLabQuestion extends Omit<LabQuestion, 'goals' | 'explanations' | 'closeUpOf'> {
   readonly whyImpossible?: string | undefined;
 }
