@@ -34,7 +34,7 @@ export async function linkTo(
 }
 
 /**
- * The address of a file that opens an exercise's lab with `code` as "My code". The browser's own draft is set aside.
+ * The address of a file that opens an exercise's lab with `code` as "Link's code". The browser's own draft stays as it is.
  *
  * @throws UserError if the file can't be written
  */

@@ -29,12 +29,19 @@ export interface PageLabJob {
   readonly settings: LabSettings;
   readonly seed: number;
   readonly questionId: string | undefined;
+  /** The settings that a link opened the question with. */
+  readonly linkSettings: LabSettings | undefined;
 }
 
 /** The outcome is sent ahead, because judging may take several more runs. Either of the other reports ends the job. */
 export type PageLabReport =
   | { readonly kind: 'outcome'; readonly outcome: LabOutcome }
-  | { readonly kind: 'judged'; readonly verdict: QuestionVerdict | undefined }
+  | {
+      readonly kind: 'judged';
+      readonly verdict: QuestionVerdict | undefined;
+      /** Whether the link's settings win too. That's only tried after a win. */
+      readonly hasLinkWon: boolean;
+    }
   | PageLabTrouble;
 
 export interface PageLabTrouble {
@@ -52,19 +59,20 @@ export async function runPageLabJob(
   evaluate: Evaluate,
   report: (report: PageLabReport) => void,
 ): Promise<void> {
-  const { settings, seed, questionId } = job;
+  const { settings, seed, questionId, linkSettings } = job;
   try {
     const { lab, measure } = (loaded ??= await load(job, evaluate));
     const outcome = lab.run(settings, seed);
-    const measureOthers: MeasureFacts = (others, otherSeed) =>
-      others === settings && otherSeed === seed ? outcome.facts : measure(others, otherSeed);
     const question = lab.questions.find(({ id }) => id === questionId);
     const picture = moveCloseUp(outcome.picture, question?.closeUpOf);
     report({ kind: 'outcome', outcome: { ...outcome, picture } });
-    report({
-      kind: 'judged',
-      verdict: question && judgeQuestion(lab, question, settings, seed, measureOthers),
-    });
+    const measureOthers: MeasureFacts = (others, otherSeed) =>
+      others === settings && otherSeed === seed ? outcome.facts : measure(others, otherSeed);
+    const judge = (tried: LabSettings | undefined) =>
+      question && tried && judgeQuestion(lab, question, tried, seed, measureOthers);
+    const verdict = judge(settings);
+    const hasLinkWon = verdict?.kind === 'won' && judge(linkSettings)?.kind === 'won';
+    report({ kind: 'judged', verdict, hasLinkWon });
   } catch (error) {
     const loadError = findLoadError(error);
     const { sentence, where } = classifyFailure(loadError ? new CannotLoad(...loadError) : error);

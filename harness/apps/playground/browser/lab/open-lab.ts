@@ -5,19 +5,33 @@ import { readVisitorFile } from '../build/workbench.ts';
 import type { PageExercise } from '../exercise.ts';
 import { isAnswered } from '../site/progress.ts';
 import { formatLabPath, type LabPlace, parseLabPath, startLabAt } from './lab-path.ts';
+import type { LabEffort, WhoseCode } from './lab-result.ts';
 import { LabStage } from './lab-stage.ts';
+import type { LinkedCode } from './lab-view.ts';
 import type { PageLab, PageLabQuestion } from './page-lab.ts';
 
-/** What has become of the code in a link. */
+/** What a link has brought. */
 export interface LabArrival {
+  /** A sentence about a link that can't be used, or ''. */
   readonly notice: string;
-  readonly isMine: boolean;
+  readonly linked?: LinkedCode;
 }
 
-/** Where each lab was left during this visit, so that a trip to the editor loses no settings. */
-const lastPaths = new Map<PageLab, string>();
+/**
+ * How a lab was left. A copy goes into the browser's history, which a reload keeps and a link lacks. That's how the lab
+ * tells the visitor's own settings from the same address in somebody else's link.
+ */
+interface LabVisit {
+  readonly path: string;
+  readonly effort: LabEffort;
+  readonly whose: WhoseCode;
+  readonly linked: LinkedCode | undefined;
+}
+
+/** How each lab was left since the page was loaded, so that a trip to the editor loses no settings. */
+const lastVisits = new Map<PageLab, LabVisit>();
 /** How each question was left, because a later step of the task may need the network that won it. */
-const lastPlaces = new Map<PageLabQuestion | undefined, LabPlace>();
+const lastTries = new Map<PageLabQuestion | undefined, LabVisit>();
 
 /** Shows the stage Lab, and returns the function that ends it. */
 export function openLabStage(
@@ -27,24 +41,30 @@ export function openLabStage(
   arrival: LabArrival | undefined,
 ): () => void {
   const lab = exercise.lab!;
+  const inHistory: LabVisit | undefined = history.state?.labVisit;
   const { place, notice } = findPlace(exercise.id, lab, path);
-  const isMine = exercise.solution === undefined || (arrival ?? place).isMine;
   const myCode = readVisitorFile(exercise).code;
-  const hasTried = !isAtStart(lab, place) || place.question?.free.length === 0;
-  const state = { ...place, isMine, hasTried, exercise, lab, myCode, reply: 'none' } as const;
-  const stage = new LabStage(screen, state, arrival?.notice || notice, (moved) => {
-    const movedPath = formatLabPath(lab, moved);
-    lastPaths.set(lab, movedPath);
-    if (moved.question) lastPlaces.set(moved.question, moved);
-    history.replaceState(history.state, '', formatAddress(entry.name, 'lab', movedPath));
-  });
-  return () => stage.close();
-}
-
-function isAtStart(lab: PageLab, place: LabPlace): boolean {
-  return (
-    formatLabPath(lab, place) === formatLabPath(lab, startLabAt(lab, place.question, place.isMine))
+  const code = chooseCode(exercise, myCode, place, arrival, inHistory ?? lastVisits.get(lab));
+  const effort = findEffort(lab, place, [lastTries.get(place.question), inHistory]);
+  const { question, settings, seed } = place;
+  const stage = new LabStage(
+    screen,
+    { exercise, lab, question, settings, seed, myCode, ...code, effort, reply: 'none' },
+    arrival?.notice || notice,
+    (moved) => {
+      const labVisit: LabVisit = {
+        path: formatLabPath(lab, { ...moved, isMine: moved.whose === 'mine' }),
+        effort: moved.effort,
+        whose: moved.whose,
+        linked: moved.linked,
+      };
+      lastVisits.set(lab, labVisit);
+      if (moved.question) lastTries.set(moved.question, labVisit);
+      const address = formatAddress(entry.name, 'lab', labVisit.path);
+      history.replaceState({ ...history.state, labVisit }, '', address);
+    },
   );
+  return () => stage.close();
 }
 
 /** Without a question in the path, a lab opens as it was left. The first time, Build leads to free play, and all else to the next question. */
@@ -53,20 +73,52 @@ function findPlace(id: string, lab: PageLab, path: string): { place: LabPlace; n
     const { place, notice } = parseLabPath(lab, path);
     const namesOnlyQuestion =
       path === formatLabPath(lab, startLabAt(lab, place.question, place.isMine));
-    const { settings, seed } = (namesOnlyQuestion && lastPlaces.get(place.question)) || place;
+    const last = namesOnlyQuestion && lastTries.get(place.question);
+    const { settings, seed } = last ? parseLabPath(lab, last.path).place : place;
     return { place: { ...place, settings, seed }, notice };
   }
-  if (lastPaths.has(lab)) return parseLabPath(lab, `${lastPaths.get(lab)}/${path}`);
+  const last = lastVisits.get(lab);
+  if (last) return parseLabPath(lab, `${last.path}/${path}`);
   const isMine = path === MY_CODE;
   const next = lab.questions.find((question) => !isAnswered(id, question.id));
   return { place: startLabAt(lab, isMine ? undefined : next, isMine), notice: '' };
 }
 
-/** Makes the code of a link "My code". An untouched stub could show nothing, so then the lab begins with ours. */
-export async function takeCodeToLab(exercise: PageExercise, link: string): Promise<LabArrival> {
-  const came = await fromLink(`#${exercise.id}=${link}`, exercise);
-  return { notice: typeof came === 'string' ? came : KEPT, isMine: false };
+/** Settings at which no earlier visit has left the question came with a link, unless they are its start. */
+function findEffort(
+  lab: PageLab,
+  place: LabPlace,
+  earlier: readonly (LabVisit | undefined)[],
+): LabEffort {
+  const hasSameSettings = (other: LabPlace) =>
+    formatLabPath(lab, { ...other, seed: place.seed, isMine: place.isMine }) ===
+    formatLabPath(lab, place);
+  const same = earlier.find((each) => each && hasSameSettings(parseLabPath(lab, each.path).place));
+  const isAtStart = hasSameSettings(startLabAt(lab, place.question, place.isMine));
+  const linkSettings = isAtStart ? undefined : place.settings;
+  return same?.effort ?? { hasTried: false, wasShown: false, linkSettings };
 }
 
-const KEPT =
-  '"My code" came with this link. Your earlier code is kept: in Build, choose "Bring back" under "More".';
+/** A link's code goes on running until the visitor chooses other code. If the editor has the same text, it's their own. */
+function chooseCode(
+  { solution }: PageExercise,
+  myCode: string,
+  { isMine }: LabPlace,
+  arrival: LabArrival | undefined,
+  before: LabVisit | undefined,
+): Pick<LabVisit, 'whose' | 'linked'> {
+  const linked = arrival?.linked ?? before?.linked;
+  const runsLinked = arrival?.linked !== undefined || (before?.whose === 'link' && !isMine);
+  const isOwn = linked?.code === myCode;
+  const otherwise = isMine || solution === undefined ? 'mine' : 'ours';
+  if (isOwn) return { whose: runsLinked ? 'mine' : otherwise, linked: undefined };
+  return { whose: runsLinked ? 'link' : otherwise, linked };
+}
+
+/** Reads the code of a link. An untouched stub could show nothing, so then the lab opens as if there were no link. */
+export async function takeCodeToLab(exercise: PageExercise, part: string): Promise<LabArrival> {
+  const came = await fromLink(`#${exercise.id}=${part}`, exercise);
+  if (typeof came === 'string') return { notice: came };
+  const isUntouched = [exercise.stub, exercise.blank].includes(came.code);
+  return isUntouched ? { notice: '' } : { notice: '', linked: { code: came.code, part } };
+}
