@@ -301,6 +301,32 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
       await speaker.close();
     });
 
+    test('stays at its stop when the speaker view opens, which can then move it', async () => {
+      const context = await browser.newContext({ reducedMotion: 'reduce' });
+      await context.clock.install();
+      const projector = await context.newPage();
+      await projector.goto(page.url());
+      await projector.evaluate('shown');
+      await projector.evaluate(`reveal.slide(${await page.evaluate('reveal.getIndices().h')})`);
+      await projector.keyboard.press('PageDown');
+      const [speaker] = await Promise.all([
+        projector.waitForEvent('popup'),
+        projector.keyboard.press('s'),
+      ]);
+      const STOPS = 'section.present live-lab .fragment.visible';
+      const copy = speaker.frameLocator('#current-slide iframe').locator(STOPS);
+      await copy.waitFor({ state: 'attached' });
+      // The speaker view holds its news back for half a second. A message of our own then arrives after them.
+      await context.clock.runFor(1_000);
+      await projector.evaluate(`addEventListener('message', ({ data }) => (window.last = data))`);
+      await speaker.evaluate(`opener.postMessage('{}', '*')`);
+      await projector.waitForFunction(`window.last === '{}'`);
+      expect(await projector.locator(STOPS).count()).toBe(1);
+      await speaker.keyboard.press('PageUp');
+      await projector.locator(STOPS).waitFor({ state: 'detached' });
+      await context.close();
+    });
+
     test.each([
       [`${LINK} g`, 'Space'],
       ['[name="preVote"] b', 'ArrowRight'],

@@ -1,7 +1,6 @@
 // The script of the slides' page. It shows the deck that `?deck=` names with reveal.js, or else the list of all decks.
 // With `?room`, it waits to be told what to show.
 // The imports without a name define the custom elements that a deck's Markdown may use.
-import Notes from 'reveal.js/plugin/notes';
 import { element } from '../../harness/web/dom.ts';
 import { createReveal } from './create-reveal.ts';
 import { decks } from './decks.ts';
@@ -11,6 +10,7 @@ import { waitForLabs } from './live-lab.ts';
 import './live-scene.ts';
 import { createLayoutPlugin } from './layouts.ts';
 import './space-time-story.ts';
+import { SPEAKER_VIEW_PLUGINS } from './speaker-view.ts';
 import './still-picture.ts';
 
 // The page also has all decks as plain HTML (plain.ts). A browser that's too old for the imports above never gets here,
@@ -25,7 +25,8 @@ if (parameters.has('room')) {
 } else if (shown === undefined) {
   showContents(asked);
 } else {
-  const reveal = createReveal(shown, { hash: true, plugins: [Notes, createLayoutPlugin(isPrint)] });
+  const plugins = [...SPEAKER_VIEW_PLUGINS, createLayoutPlugin(isPrint)];
+  const reveal = createReveal(shown, { hash: true, plugins });
   // For print, reveal.js lays all slides out after it has said that it is ready.
   const laidOut = new Promise<void>((resolve) => {
     reveal.on(isPrint ? 'pdf-ready' : 'ready', () => resolve());
