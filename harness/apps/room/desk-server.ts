@@ -5,6 +5,7 @@ import { asRouted } from './address.ts';
 import { reviewShownCode } from './code/review-shown-code.ts';
 import type { Day } from './day/day.ts';
 import { isDayPosition } from './day/read-position.ts';
+import type { GameRelay } from './game-relay.ts';
 import {
   eventStream,
   type HttpReply,
@@ -23,8 +24,12 @@ interface DeskServerOptions {
   /** The port to try first. */
   readonly port: number;
   readonly day: Day;
-  /** The secret path and the people of the current class. */
-  readonly current: () => { readonly secret: string; readonly room: Room };
+  /** The secret path, the people and the games of the current class. */
+  readonly current: () => {
+    readonly secret: string;
+    readonly room: Room;
+    readonly games: GameRelay;
+  };
   readonly beginAgain: () => void;
   readonly overview: () => Promise<Desk>;
   readonly collect: () => void;
@@ -44,7 +49,7 @@ export function serveDesk({
 }: DeskServerOptions): Promise<Listening> {
   return serveHttp(HERE, [port, 0], async (typed, body, isCrossOrigin) => {
     if (isCrossOrigin && !typed.startsWith('GET ')) return text(403, OTHER_ORIGIN);
-    const { secret, room } = current();
+    const { secret, room, games } = current();
     const asked = asRouted(typed, secret);
     const readJson = async () => JSON.parse(await body(MAX_BODY)) as unknown;
     const readName = async () => ((await readJson()) as { name: string }).name;
@@ -69,6 +74,8 @@ export function serveDesk({
         afterMove();
         return json({});
       }
+      case `POST /${secret}/games`:
+        return games.pass(await readJson()) ? json({}) : text(400, NO_POSITION);
       case `POST /${secret}/code`:
         return json(await reviewShownCode(room, await readName()));
       case `POST /${secret}/helped`:

@@ -138,6 +138,11 @@ test('a move is pushed to a public projector, without notes', async () => {
 test("only the instructor's page steers, and only to stops of the plan", async () => {
   const url = `${server.desk}/position`;
   expect(await post(`${server.room}/position`, atWriting)).toBe(404);
+  expect(await post(`${server.room}/games`, {})).toBe(404);
+  const [path] = plan.stops.flatMap(({ shown }) => ('path' in shown ? shown.path : []));
+  for (const wrong of [{ path: '/nowhere' }, { hash: '/elsewhere' }, { input: { kind: 'move' } }])
+    expect(await post(`${server.desk}/games`, { path, hash: '#00', ...wrong })).toBe(400);
+  expect(await post(`${server.desk}/games`, { path, hash: '#00' })).toBe(200);
   expect((await fetchUnpooled(`${server.room}/plan`)).status).toBe(404);
   expect(await post(url, atWriting, { origin })).toBe(403);
   expect(await post(url, atWriting, { 'sec-fetch-site': 'same-site' })).toBe(403);

@@ -1,6 +1,6 @@
 // The routes of `npm run room`. The public server takes the attendees' reports and files, and serves their page and the
 // projector's. A second server, in desk-server.ts, is the instructor's. Both share the place in the agenda in a `Day`,
-// and the class: its secret paths, its people in a `Room`, its `Collector` and its `Contests`.
+// and the class: its secret paths, its people in a `Room`, its `Collector`, its `Contests` and its `GameRelay`.
 import { relative } from 'node:path';
 import type { Desk, Overview } from './overview.ts';
 import { type RoomAnswer, MAX_FILES } from './report.ts';
@@ -13,13 +13,14 @@ import { Collector } from './collector.ts';
 import { Contests } from './contests.ts';
 import type { Day } from './day/day.ts';
 import { serveDesk } from './desk-server.ts';
+import { GameRelay } from './game-relay.ts';
 import { eventStream, json, replyOrRedirect, type HttpReply, serveHttp, text } from './http.ts';
 import type { KataFiles } from './kata-files.ts';
 import { buildAssets, isForDecks, PAGES } from './pages.ts';
 import { Names } from './names.ts';
 import { newSecrets, type RoomAddress, type RoomSecrets } from './place.ts';
 import { readHandedIn, readKey, readReport } from './read-report.ts';
-import { Room } from './room.ts';
+import { type Person, Room } from './room.ts';
 import { stuckTogether } from './stuck-together.ts';
 import { workingDirectory } from '../../workspace/exercises/typed-path.ts';
 
@@ -83,7 +84,7 @@ export async function serveRoom({
       store: (progress) => day.decide({ progress }),
     });
     const [collector, contests] = [new Collector(day, room, folder), new Contests(day, room)];
-    return { word, secret, room, collector, contests };
+    return { word, secret, room, collector, contests, games: new GameRelay(day.plan) };
   };
   let current = newClass(secrets);
 
@@ -91,13 +92,14 @@ export async function serveRoom({
     address,
     port === undefined ? [ports[0], 0] : [port],
     async (typed, body) => {
-      const { word, room, contests } = current;
+      const { word, room, contests, games } = current;
       const asked = asRouted(typed, word);
       if (asked === `GET /${word}`) return replyOrRedirect(PAGES.attendee, typed, asked);
       if (asked === `GET /${word}/screen`) return replyOrRedirect(PAGES.projector, typed, asked);
       if (asked === `GET /${word}/overview`) return json(await overview());
       if (asked === `GET /${word}/events`)
         return eventStream((send) => day.watch(() => word === current.word && send(day.projected)));
+      if (asked === `GET /${word}/games`) return eventStream((send) => games.watch(send));
       if (asked === `GET /${word}/now`) return json(describeNow());
       if (asked === `POST /${word}`) return report(current, await body(MAX_REPORT));
       if (asked === `POST /${word}/files`)

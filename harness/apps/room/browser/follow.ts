@@ -2,6 +2,7 @@
 import { wholeSeconds } from '../day/position.ts';
 import type { Projected, SlideFragment } from '../overview.ts';
 import type { Projection } from '../plan/stop.ts';
+import { KEY } from '../report.ts';
 
 /** A page that shows where the day is. */
 export interface DayScreen<View> {
@@ -66,6 +67,11 @@ export function followProjection(screen: DayScreen<Projected>): void {
 /** The secret first part of this page's path, such as `/k5m2xp`. */
 export function roomPath(): string {
   return `/${location.pathname.split('/')[1]}`;
+}
+
+/** Whether this page comes from the instructor's server. The public one has no route that steers. */
+export function mayLead(): boolean {
+  return KEY.test(roomPath().slice(1));
 }
 
 export const CLOCK_TICK_MS = 1_000;

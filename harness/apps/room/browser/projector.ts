@@ -4,9 +4,9 @@ import { element, fill } from '../../../web/dom.ts';
 import type { Overview, Projected } from '../overview.ts';
 import { offerBlanking } from './blanking.ts';
 import { listenToClicker } from './clicker.ts';
-import { follow, followProjection } from './follow.ts';
+import { follow, followProjection, mayLead } from './follow.ts';
 import { PAGE_SIZE, RoomStage } from './stage.ts';
-import { mayLead, steer, type SteeringView } from './steering.ts';
+import { steer, type SteeringView } from './steering.ts';
 
 const blanking = offerBlanking();
 const onKey = listenToClicker((command) => {

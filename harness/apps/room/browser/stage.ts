@@ -75,6 +75,7 @@ export class RoomStage {
 
   /** Redraws the clock and the class's progress. What `status` leaves out stays as it was. */
   update(status: RoomStageStatus): void {
+    if (this.#status.isLost && status.isLost === false) this.#frame?.remindServer();
     this.#status = { ...this.#status, ...status };
     if (!this.#status.isLost && this.#frame?.retry()) void this.#open(this.#shown, this.#fragment);
     this.#draw();

@@ -8,7 +8,6 @@ import { type DayPosition, findStop, plannedVisit, projectedAt, stopAt } from '.
 import { isDayPosition } from '../day/read-position.ts';
 import type { Projected } from '../overview.ts';
 import type { DayPlan, DayStop } from '../plan/stop.ts';
-import { KEY } from '../report.ts';
 import { CLOCK_TICK_MS, type DayScreen, followEvents, roomPath } from './follow.ts';
 import type { KeyCommand } from './keys.ts';
 
@@ -54,11 +53,6 @@ interface WindowNews {
 interface SteeredDay {
   readonly plan: DayPlan;
   readonly position: DayPosition;
-}
-
-/** Whether this page comes from the instructor's server. The public one has no route that steers. */
-export function mayLead(): boolean {
-  return KEY.test(roomPath().slice(1));
 }
 
 /** Connects a page to the day. */

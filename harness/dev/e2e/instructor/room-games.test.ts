@@ -1,4 +1,5 @@
-// A room in several windows. The instructor's two show the same game or lab, and an attendee's tabs are one person.
+// A room in several windows. The instructor's two show the same game or lab, a public screen follows the game,
+// and an attendee's tabs are one person.
 import type { BrowserContext, FrameLocator, Locator, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { Day } from '../../../apps/room/day/day.ts';
@@ -6,6 +7,7 @@ import { planDay } from '../../../apps/room/plan/timetable.ts';
 import { newKey } from '../../../apps/room/report.ts';
 import { type RoomServer, serveRoom } from '../../../apps/room/room-server.ts';
 import { HERE } from '../../../workspace/system/localhost.ts';
+import { makeTemporaryFolder } from '../../../workspace/system/temporary-folder.ts';
 import { lacksChromium, shareChromium } from '../pages/chromium.ts';
 
 describe.skipIf(lacksChromium)('a room in several windows', () => {
@@ -15,15 +17,31 @@ describe.skipIf(lacksChromium)('a room in several windows', () => {
   let laptop: BrowserContext;
   let desk: Page;
   let projector: Page;
+  let screen: Page;
   let tabs: readonly Page[];
   beforeAll(async () => {
-    room = await serveRoom({ address: HERE, word: 'games', secret: newKey(), ports: [0, 0], day });
+    room = await serveRoom({
+      address: HERE,
+      word: 'games',
+      secret: newKey(),
+      ports: [0, 0],
+      day,
+      folder: makeTemporaryFolder(),
+    });
     await room.buildPages();
     laptop = await browser.newContext({ reducedMotion: 'reduce' });
     [desk, projector] = [await laptop.newPage(), await laptop.newPage()];
     await Promise.all([desk.goto(room.desk), projector.goto(`${room.desk}/screen`)]);
+    screen = await openScreen();
   });
   afterAll(() => room.close());
+
+  /** Opens the public address in another browser, which shares no storage and no channel with the instructor's. */
+  async function openScreen(): Promise<Page> {
+    const page = await (await browser.newContext({ reducedMotion: 'reduce' })).newPage();
+    await page.goto(room.screen);
+    return page;
+  }
 
   function jumpToPage(path: RegExp): void {
     const { stops, others } = day.plan;
@@ -33,21 +51,25 @@ describe.skipIf(lacksChromium)('a room in several windows', () => {
     day.move({ kind: 'jump', stop: stop!.id });
   }
 
-  test('a move in either window is made in both, and stays while the address is shown', async () => {
+  test('a move in either window is made in both and on a public screen, and stays while the address is shown', async () => {
     jumpToPage(OUTAGE);
     await gameIn(desk).getByText('which plan?').first().click({ force: true });
-    await expectStatus([projector, desk], 'Move 1.');
+    await expectStatus([projector, desk, screen], 'Move 1.');
     await desk.keyboard.press('PageUp');
     await projector.getByText('press Join').waitFor();
     await projector.keyboard.press('PageDown');
-    await expectStatus([projector, desk], 'Move 1.');
+    await expectStatus([projector, desk, screen], 'Move 1.');
     await press(projector, 'Undo');
-    await expectStatus([projector, desk], 'Your move.');
+    await expectStatus([projector, desk, screen], 'Your move.');
   });
 
-  test("the instructor sees a game's end, and a reloaded projector has it, and the typed code", async () => {
+  test("the instructor sees a game's end, a late screen and a reloaded projector have it, and that has the typed code", async () => {
     await press(projector, 'Show me');
     await gameIn(desk).getByRole('heading', { name: "That's the outage" }).waitFor();
+    await gameIn(screen).getByRole('heading', { name: "That's the outage" }).waitFor();
+    await screen.context().close();
+    screen = await openScreen();
+    await gameIn(screen).getByRole('heading', { name: "That's the outage" }).waitFor();
     await projector.reload();
     await gameIn(projector).getByRole('heading', { name: "That's the outage" }).waitFor();
     await press(desk, 'Now prevent it');
@@ -60,10 +82,11 @@ describe.skipIf(lacksChromium)('a room in several windows', () => {
 
   test("an exercise's game doesn't take the instructor's keys, and its hint reaches the class", async () => {
     jumpToPage(/#05.*\/break/);
-    await expectStatus([projector, desk], 'Your move.');
+    await expectStatus([projector, desk, screen], 'Your move.');
     expect(await desk.evaluate('document.activeElement.tagName')).toBe('BODY');
     await press(desk, 'Hint');
-    await expectStatus([projector, desk], 'Hint.');
+    await expectStatus([projector, desk, screen], 'Hint.');
+    await screen.context().close();
   });
 
   test("a slide's lab works on the instructor's page, and leaves the keys to the clicker", async () => {

@@ -78,6 +78,11 @@ export class StageFrame {
     );
   }
 
+  /** Tells the server where this frame's game is. */
+  remindServer(): void {
+    this.#mirror?.remindServer();
+  }
+
   markUnreachable(): void {
     this.#isUnreachable = true;
     this.excuse = UNREACHABLE;

@@ -1,22 +1,16 @@
 // Keeps a game alike on the projector and on the instructor's page. As with a lab on a slide, each window runs a copy
 // of its own, and tells the other on a BroadcastChannel which control was used. That also covers hints and replays,
-// which a game's address doesn't have. The address is stored as well, for a copy that opens later.
+// which a game's address doesn't have. The address is stored as well, for a copy that opens later. A public screen hears
+// the same news through the room's server.
 import {
   GAME_INPUT_EVENT,
   GAME_REPEAT_EVENT,
   GAME_SHOWN_EVENT,
-  type GameInput,
 } from '../../../../web/game/game-events.ts';
 import { openProjectorStore } from '../../../../web/storage.ts';
-
-/** What a copy tells the others when somebody plays, or follows a link. */
-interface GameNews {
-  /** The page's path in the day's plan. */
-  readonly path: string;
-  /** Where the copy is, before `input`. A copy that has missed something goes there first. */
-  readonly hash: string;
-  readonly input?: GameInput;
-}
+import type { GameNews } from '../../game-relay.ts';
+import { post } from '../../member.ts';
+import { followEvents, mayLead, roomPath } from '../follow.ts';
 
 /** Whether a path of the day's plan opens "Break it", in an exercise or in an outage. */
 export function isGamePath(path: string): boolean {
@@ -32,17 +26,18 @@ export class GameMirror {
   #path = '';
   /** News is followed in order, even if the game has to load or to finish a move first. */
   #followed = Promise.resolve();
+  /** Only one request is in flight at a time, so that no move can overtake another. */
+  #posted: Promise<unknown> = Promise.resolve();
+  #followsServer = false;
 
   /** Copies find each other by the frame's name. Browsers keep channels and storage within one host and port. */
   constructor(frame: HTMLIFrameElement) {
     this.#frame = frame;
     this.#store = openProjectorStore(frame.name);
     this.#otherWindows = new BroadcastChannel(`${frame.name}, games`);
-    this.#otherWindows.addEventListener('message', ({ data }: MessageEvent<GameNews>) => {
-      if (data.path !== this.#path) return;
-      this.isInUse = false;
-      this.#followed = this.#followed.then(() => this.#follow(data));
-    });
+    this.#otherWindows.addEventListener('message', ({ data }: MessageEvent<GameNews>) =>
+      this.#hear(data),
+    );
     frame.addEventListener('load', () => this.#listen());
   }
 
@@ -50,8 +45,30 @@ export class GameMirror {
   open(path: string): string {
     this.#path = path;
     this.isInUse = false;
+    if (isGamePath(path) && !mayLead()) this.#followServer();
     const hash = this.#store.get(path);
     return hash === undefined ? path : path.replace(/#.*/, () => hash);
+  }
+
+  /** Tells the server where the game is, because one that has started again doesn't know. */
+  remindServer(): void {
+    const hash = this.#store.get(this.#path);
+    if (hash !== undefined) this.#post({ path: this.#path, hash });
+  }
+
+  #followServer(): void {
+    if (this.#followsServer) return;
+    this.#followsServer = true;
+    followEvents<GameNews>(`${roomPath()}/games`, (news) => {
+      this.#store.set(news.path, news.hash);
+      if (!news.isResult) this.#hear(news);
+    });
+  }
+
+  #hear(news: GameNews): void {
+    if (news.path !== this.#path) return;
+    this.isInUse = false;
+    this.#followed = this.#followed.then(() => this.#follow(news));
   }
 
   #listen(): void {
@@ -72,11 +89,19 @@ export class GameMirror {
   }
 
   #tell(news: Omit<GameNews, 'path'>): void {
-    if (this.#isPlayedHere) this.#otherWindows.postMessage({ ...news, path: this.#path });
+    if (!this.#isPlayedHere) return;
+    this.#otherWindows.postMessage({ ...news, path: this.#path });
+    this.#post({ ...news, path: this.#path });
   }
 
   #keep(hash: string): void {
-    if (this.#isPlayedHere) this.#store.set(this.#path, hash);
+    if (!this.#isPlayedHere) return;
+    this.#store.set(this.#path, hash);
+    this.#post({ path: this.#path, hash, isResult: true });
+  }
+
+  #post(news: GameNews): void {
+    if (mayLead()) this.#posted = this.#posted.then(() => post(`${roomPath()}/games`, news));
   }
 
   async #follow({ path, hash, input }: GameNews): Promise<void> {
