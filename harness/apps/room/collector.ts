@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { STATE_DIR } from '../../workspace/system/paths.js';
-import { Attempts } from './collection.ts';
+import { Attempts } from './attempts.ts';
 import type { Day } from './day/day.ts';
 import type { Room } from './room.ts';
 
@@ -29,10 +29,14 @@ export class Collector {
     return this.#attempts;
   }
 
-  /** Asks everybody to hand in. @throws Error if the folder can't be written. Then no collection begins. */
+  /**
+   * Opens the collection, which asks everybody to hand in.
+   *
+   * @throws Error if the folder can't be written. Then no collection begins.
+   */
   ask(): void {
     const attempts = this.attempts ?? new Attempts(this.#room, this.#newFolder());
-    attempts.askEverybody();
+    attempts.saveLists();
     this.#attempts = attempts;
     this.#day.decide({ collectsIn: attempts.folder });
   }

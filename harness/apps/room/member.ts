@@ -2,13 +2,17 @@
 // each change, and the server's answer says what the room is doing. room-link.ts uses it in the terminal, and
 // browser/attendee.ts in the browser.
 import {
+  type CodeFiles,
+  digestFiles,
+  findHandInState,
+  type HandInState,
+  packFiles,
+} from './hand-in.ts';
+import {
   type RoomAnswer,
   type LatestRun,
-  bytesIn,
   fingerprint,
   type HandedIn,
-  MAX_FILE,
-  MAX_FILES,
   MAX_TEXT,
   type RoomReport,
   type Stage,
@@ -31,6 +35,13 @@ export interface Wishes {
 
 export const NO_WISHES: Wishes = { needsHelp: false, showsCode: false };
 
+/** What an attendee's laptop keeps. Clients with the same key have to share it, or they'd contradict each other. */
+export interface Laptop {
+  wishes: Wishes;
+  /** The attendee's current code for all exercises. */
+  readCode(): CodeFiles;
+}
+
 /** An attendee's client, in the browser or in `npm start`. It sends the room their reports. */
 export class Member {
   readonly #joined: Joined;
@@ -38,7 +49,9 @@ export class Member {
   readonly #ended = new AbortController();
   #attempt: LatestRun | undefined;
   #stage: Stage | undefined;
-  readonly #kept: { wishes: Wishes };
+  readonly #laptop: Laptop;
+  /** What the room said last about its collection. */
+  #collection: Pick<RoomAnswer, 'collects' | 'held'> = { collects: false };
   #heardWishes = NO_WISHES;
   #timer: ReturnType<typeof setTimeout> | undefined;
   #isSending = false;
@@ -46,16 +59,9 @@ export class Member {
   /** Whether something has changed since the last report. */
   #hasNews = false;
 
-  /**
-   * @param heard Gets every answer, and undefined if there was none
-   * @param kept Where the wishes are kept. Clients with the same key have to share it, or they'd contradict each other.
-   */
-  constructor(
-    joined: Joined,
-    heard: (answer: RoomAnswer | undefined) => void,
-    kept = { wishes: NO_WISHES },
-  ) {
-    [this.#joined, this.#heard, this.#kept] = [joined, heard, kept];
+  /** @param heard Gets every answer, and undefined if there was none */
+  constructor(joined: Joined, heard: (answer: RoomAnswer | undefined) => void, laptop: Laptop) {
+    [this.#joined, this.#heard, this.#laptop] = [joined, heard, laptop];
   }
 
   get name(): string {
@@ -63,7 +69,7 @@ export class Member {
   }
 
   get wishes(): Wishes {
-    return this.#kept.wishes;
+    return this.#laptop.wishes;
   }
 
   /** The wishes in the last report that the room has accepted. */
@@ -74,6 +80,11 @@ export class Member {
   /** Whether the last report found a room that doesn't have this address, as after "Begin the day again". */
   get isAddressGone(): boolean {
     return this.#isAddressGone;
+  }
+
+  /** Whether the instructor has the code that the laptop has at this moment. */
+  findHandInState(): HandInState {
+    return findHandInState(this.#collection, () => this.#laptop.readCode());
   }
 
   /** Reports the page that the browser shows. */
@@ -89,34 +100,19 @@ export class Member {
   }
 
   toggle(wish: keyof Wishes): void {
-    this.#kept.wishes = { ...this.wishes, [wish]: !this.wishes[wish] };
+    this.#laptop.wishes = { ...this.wishes, [wish]: !this.wishes[wish] };
     this.reportSoon();
   }
 
-  /**
-   * Sends the attendee's files, by exercise.
-   *
-   * @returns the exercises whose files were too long to send, or undefined if the room took no files at all
-   */
-  async handIn(all: HandedIn['files']): Promise<readonly string[] | undefined> {
-    const files: Record<string, string> = {};
-    const tooLong: string[] = [];
-    // Short files go first, so that one long file can't use up the limit for the others.
-    for (const [id, code] of Object.entries(all).toSorted((a, b) => a[1].length - b[1].length)) {
-      const total = bytesIn(JSON.stringify({ ...files, [id]: code }));
-      if (bytesIn(code) > MAX_FILE || total > MAX_FILES) tooLong.push(id);
-      else files[id] = code;
-    }
-    const sent: HandedIn = { key: this.#joined.key, files, tooLong };
+  /** Sends the attendee's code, except for files that are too long. Returns whether the room has taken it. */
+  async handIn(): Promise<boolean> {
+    const sent: HandedIn = { key: this.#joined.key, ...packFiles(this.#laptop.readCode()) };
     const answer = await post(`${this.#joined.address}/files`, sent, this.#ended.signal);
-    return answer === undefined ? undefined : tooLong;
-  }
-
-  /** Stops reporting, and asks the room to forget this attendee. */
-  async leave(): Promise<void> {
-    this.end();
-    const { address, key } = this.#joined;
-    await post(`${address}/leave`, { key });
+    if (answer !== undefined)
+      this.#collection = { collects: true, held: (answer as Pick<RoomAnswer, 'held'>).held };
+    // The code may have changed on the way, or have arrived although the answer was lost.
+    this.reportSoon();
+    return answer !== undefined;
   }
 
   /** Stops reporting. The room remembers what it knows until it ends. */
@@ -142,11 +138,14 @@ export class Member {
     [this.#isSending, this.#hasNews] = [true, false];
     const { signal } = this.#ended;
     const sentWishes = this.wishes;
+    const collection = this.#collection;
     const reply = await post(this.#joined.address, this.#report(), signal, REFUSALS);
     this.#isAddressGone = reply === GONE;
     const answer = this.#isAddressGone ? undefined : (reply as RoomAnswer | undefined);
     this.#isSending = false;
     if (signal.aborted) return;
+    // A hand-in that has overtaken this report knows better what the room holds.
+    if (answer && this.#collection === collection) this.#collection = answer;
     if (answer?.isFull) this.#heardWishes = NO_WISHES;
     else if (answer) this.#heardWishes = sentWishes;
     if (answer?.isHelped && this.wishes.needsHelp) this.toggle('needsHelp');
@@ -173,9 +172,15 @@ export class Member {
       verdicts,
       points,
       told: fingerprint(failureFactsOf({ story, failure }).sentence),
+      digests: digestFiles(this.#laptop.readCode()),
       shown,
     };
   }
+}
+
+/** Asks the room to forget an attendee, whose clients have ended. */
+export async function leaveRoom({ address, key }: Joined): Promise<void> {
+  await post(`${address}/leave`, { key });
 }
 
 /**

@@ -43,8 +43,16 @@ export interface Desk extends Overview, Classroom {
   readonly screen: string;
   /** Whether there's anything that beginning the day again would forget. */
   readonly hasBegun: boolean;
-  /** How many attempts were collected, whose weren't, and the command that grades them. */
-  readonly collected?:
-    | { readonly count: number; readonly missing: readonly string[]; readonly next: string }
-    | undefined;
+  /** The open collection, and the command that grades it. */
+  readonly collected?: (CollectionTally & { readonly next: string }) | undefined;
+}
+
+/** Whose code the instructor has. Each person counts in one of the three. */
+export interface CollectionTally {
+  /** The number of people whose hand-in is the code that they have now. */
+  readonly upToDate: number;
+  /** The names of those who have changed their code since they handed it in. */
+  readonly older: readonly string[];
+  /** The names of those who have handed in nothing, or not everything, with the reason if it's known. */
+  readonly missing: readonly string[];
 }

@@ -6,6 +6,7 @@ export interface AttendeeProgress {
   /** A digest of the person's secret key. */
   readonly who: string;
   readonly name: string;
+  readonly isAnonymous?: boolean;
   /** The exercise of their last report, and whether their screen showed its code. */
   readonly exercise: string | undefined;
   readonly isWriting: boolean;
@@ -25,19 +26,26 @@ export interface AttendeeProgress {
   readonly points: Readonly<Record<string, number>>;
 }
 
+/** All that's kept of somebody who has left, so that they have their points if they come back. */
+export type LeftPoints = Pick<AttendeeProgress, 'who' | 'points'>;
+
+export type StoredProgress = AttendeeProgress | LeftPoints;
+
 /** Where a room keeps its people's progress: what the last room has left, and how to replace that. */
 export interface ProgressStore {
-  readonly stored?: readonly AttendeeProgress[] | undefined;
-  store(all: readonly AttendeeProgress[]): void;
+  readonly stored?: readonly StoredProgress[] | undefined;
+  store(all: readonly StoredProgress[]): void;
 }
 
 /** Checks an entry from the disk, where it may be damaged. */
 export function isProgress(value: Partial<AttendeeProgress> | null): boolean {
   const { who, name, seenAt, workedAt, at, askedAt = 0, points } = value ?? {};
   const numbers = [seenAt, workedAt, askedAt, at === undefined ? 0 : at?.since];
+  const hasPoints = points instanceof Object && Object.values(points).every(Number.isFinite);
+  const hasLeft = name === undefined;
   return (
-    [who, name].every((each) => typeof each === 'string') &&
-    points instanceof Object &&
-    [...numbers, ...Object.values(points)].every(Number.isFinite)
+    typeof who === 'string' &&
+    hasPoints &&
+    (hasLeft || (typeof name === 'string' && numbers.every(Number.isFinite)))
   );
 }

@@ -1,19 +1,21 @@
 // Parses and validates the JSON that attendees' laptops post to the room. Anybody who knows the address can send
 // anything, so each function builds a fresh object from the fields that it knows. The types are in report.ts.
 import type { Verdict } from '../../engine/checks/verdict.ts';
+import { withoutBlankFiles } from './hand-in.ts';
 import {
   bytesIn,
   type Caught,
+  type CodeDigests,
   type HandedIn,
   KEY,
   MAX_FILE,
   MAX_TEXT,
-  NAME,
   type RoomReport,
   type Stage,
   STAGE_WORDS,
 } from './report.ts';
 import type { CheckedExercise } from './room.ts';
+import { nameIn } from './typed-name.ts';
 import { tryToGet } from '../../workspace/system/try-to-get.ts';
 
 type Exercises = ReadonlyMap<string, CheckedExercise>;
@@ -21,9 +23,10 @@ type Exercises = ReadonlyMap<string, CheckedExercise>;
 /** Validates an untrusted report, and keeps only known fields. Undefined if that isn't a report. */
 export function readReport(text: string, tasks: Exercises): RoomReport | undefined {
   const sent = parse(text);
-  const { key, name, stage, exercise, verdicts, points, told, shown } = sent;
+  const { key, stage, exercise, verdicts, points, told, digests, shown } = sent;
+  const name = typeof sent['name'] === 'string' ? nameIn(sent['name']) : undefined;
   const task = typeof exercise === 'string' ? tasks.get(exercise) : undefined;
-  if (!isKey(key) || typeof name !== 'string' || !NAME.test(name)) return undefined;
+  if (!isKey(key) || name === undefined) return undefined;
   if ((exercise !== undefined && task === undefined) || !isRecord(verdicts)) return undefined;
   const guarantees = task?.guarantees ?? [];
   const known = guarantees.flatMap(({ id }) => {
@@ -36,20 +39,29 @@ export function readReport(text: string, tasks: Exercises): RoomReport | undefin
     typeof points === 'number' && Number.isInteger(points) && points >= 0 && points <= most;
   return {
     key,
-    name: name.trim().normalize('NFC'),
+    name,
     needsHelp: sent['needsHelp'] === true,
     stage: isStage(stage) ? stage : undefined,
     exercise: task?.id,
     verdicts: Object.fromEntries(known),
     points: isMark ? points : undefined,
-    told: typeof told === 'string' ? told.slice(0, MAX_FINGERPRINT) : '',
+    told: typeof told === 'string' ? told.slice(0, MAX_HASH) : '',
+    digests: isRecord(digests) ? readDigests(digests, tasks) : undefined,
     shown: isText(code) && isText(story) ? { code, story } : undefined,
   };
 }
 
+function readDigests(sent: Readonly<Record<string, unknown>>, tasks: Exercises): CodeDigests {
+  const known = [...tasks.keys()].flatMap((id) => {
+    const digest = sent[id];
+    return typeof digest === 'string' ? [[id, digest.slice(0, MAX_HASH)] as const] : [];
+  });
+  return Object.fromEntries(known);
+}
+
 /**
- * Reads the files that somebody hands in, leaving out those of unknown exercises. `isUnaware` means that a file is too
- * long and the sender doesn't know, because older releases don't check the size before they send.
+ * Reads the files that somebody hands in, leaving out blank ones and those of unknown exercises. `isUnaware` means that
+ * a file is too long and the sender doesn't know, because older releases don't check the size before they send.
  */
 export function readHandedIn(
   text: string,
@@ -64,7 +76,7 @@ export function readHandedIn(
   const named: readonly unknown[] = Array.isArray(tooLong) ? tooLong : [];
   return {
     key,
-    files: Object.fromEntries(known.filter(([id]) => !long.includes(id))),
+    files: withoutBlankFiles(Object.fromEntries(known.filter(([id]) => !long.includes(id)))),
     tooLong: [...tasks.keys()].filter((id) => long.includes(id) || named.includes(id)),
     isUnaware: long.length > 0,
   };
@@ -108,4 +120,4 @@ function isText(value: unknown): value is string {
 }
 
 const VERDICTS: readonly Verdict[] = ['holds', 'violated', 'not decided', 'to do', 'error'];
-const MAX_FINGERPRINT = 8;
+const MAX_HASH = 8;

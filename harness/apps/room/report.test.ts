@@ -1,23 +1,5 @@
 import { expect, test } from 'vitest';
-import { fingerprint, KEY, NAME, nameIn, newKey } from './report.ts';
-
-test.each(['', 'Ada & Bob', 'Row 3, left', 'Zoë', '李雷', "O'Neill"])('%j is a name', (name) => {
-  expect(nameIn(name)).toBe(name);
-  expect(NAME.test(name)).toBe(true);
-});
-
-test.each([
-  ['Ada (left)', 'Ada left'],
-  ['<b>Ada</b>', 'bAdab'],
-  ['=1+1', '11'],
-  ['  ../../ada  ', 'ada'],
-  ['🙂', ''],
-  [`${'x'.repeat(29)} y`, 'x'.repeat(29)],
-])('%j becomes the name %j', (typed, name) => {
-  expect(NAME.test(typed)).toBe(false);
-  expect(nameIn(typed)).toBe(name);
-  expect(NAME.test(name)).toBe(true);
-});
+import { fingerprint, KEY, newKey } from './report.ts';
 
 test('each laptop makes up another key', () => {
   expect(newKey()).toMatch(KEY);

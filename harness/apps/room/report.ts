@@ -1,5 +1,6 @@
 // The messages between an attendee's laptop and the room's server, and their limits. Both ends import this file, also
 // in the browser. member.ts sends the messages, and read-report.ts validates them.
+import { digestText } from '../../engine/text/digest.ts';
 import type { Verdict } from '../../engine/checks/verdict.ts';
 import type { FailureFacts } from '../../engine/counterexample/failure-facts.ts';
 
@@ -22,9 +23,14 @@ export interface RoomReport {
   readonly points?: number | undefined;
   /** The `fingerprint` of the failure's first sentence. It lets the room recognise a known mistake without the text. */
   readonly told: string;
+  /** The digests of all their code, from which the room can tell whether a hand-in is up to date. Older releases don't send them. */
+  readonly digests?: CodeDigests | undefined;
   /** The attempt and its story, from people who agreed to show them. */
   readonly shown?: { readonly code: string; readonly story: string } | undefined;
 }
+
+/** A digest for each file of somebody's code, by the id of its exercise. */
+export type CodeDigests = Readonly<Record<string, string>>;
 
 /** Where somebody can be in the browser, in the words of the instructor's page. */
 export const STAGE_WORDS = {
@@ -82,8 +88,10 @@ export interface RoomAnswer {
   readonly isHelped?: boolean | undefined;
   /** The room has no place for this person. */
   readonly isFull?: true;
-  /** The instructor collects the attempts, and doesn't have this person's yet. */
+  /** The instructor collects the attempts. Only somebody who has joined is told. */
   readonly collects: boolean;
+  /** What this person has handed in, if anything. It has all of the room's exercises, with '' for those without a file. */
+  readonly held?: CodeDigests | undefined;
 }
 
 export const FULL =
@@ -108,12 +116,6 @@ export function bytesIn(text: string): number {
   return new TextEncoder().encode(text).length;
 }
 
-/** The message for an attendee whose files for these exercises were too long to send. */
-export function tooLongToHandIn(exercises: readonly string[]): string {
-  const files = exercises.map((id) => `${id.slice(3)}.ts`).join(' and ');
-  return `Too long to hand in: ${files}. Your instructor has the rest. Shorten it, and hand in again.`;
-}
-
 /**
  * A run of the game "Catch the bugs", on its way to the projector. It's anonymous, and the player's own browser has
  * counted the bugs.
@@ -136,12 +138,9 @@ export function roomGamePath(exercise: string): string {
   return `?${exercise.slice(0, 2)}`;
 }
 
-/** A hash (FNV-1a) of a sentence. It ignores numbers, so that one mistake has the same hash in different runs. */
+/** A hash of a sentence. It ignores numbers, so that one mistake has the same hash in different runs. */
 export function fingerprint(sentence: string): string {
-  let hash = 0x811c9dc5;
-  for (const character of sentence.replaceAll(/\d+/g, '#'))
-    hash = Math.imul(hash ^ (character.codePointAt(0) ?? 0), 0x01000193);
-  return (hash >>> 0).toString(36);
+  return digestText(sentence.replaceAll(/\d+/g, '#'));
 }
 
 /** A random key of 128 bits. It doesn't use `randomUUID`, which browsers only offer with HTTPS. */
@@ -151,22 +150,3 @@ export function newKey(): string {
 }
 
 export const KEY = /^[\da-f]{32}$/;
-
-/** Reduces typed text to a name that `NAME` allows. The result may be empty, and then the person stays anonymous. */
-export function nameIn(text: string): string {
-  const allowed =
-    text
-      .match(/[\p{L}\p{M}\p{N} .,&'’-]/gu)
-      ?.join('')
-      .replaceAll(/ +/g, ' ') ?? '';
-  const [name = ''] = /[\p{L}\p{N}].{0,29}/u.exec(allowed) ?? [];
-  return name.trim();
-}
-
-/** Sorts names so that Seat 2 comes before Seat 10. */
-export function compareNames(a: string, b: string): number {
-  return a.localeCompare(b, 'en', { numeric: true });
-}
-
-/** A valid name. It may have letters of any language, but nothing that would make it markup, a formula or a path. */
-export const NAME = /^(?:[\p{L}\p{N}][\p{L}\p{M}\p{N} .,&'’-]{0,29})?$/u;

@@ -12,7 +12,7 @@ import { moveDay } from './day/moves.ts';
 import { resumeDay } from './day/resume.ts';
 import { planDay } from './plan/timetable.ts';
 import { kataFiles } from './kata-files.ts';
-import { Member } from './member.ts';
+import { Member, NO_WISHES } from './member.ts';
 import { MAX_FILE } from './report.ts';
 import { MAX_BYTES } from '../../workspace/runner/load-result.ts';
 import { type RoomServer, serveRoom } from './room-server.ts';
@@ -63,9 +63,8 @@ describe('a report has to be small and well-formed', () => {
     ['no JSON', '{'],
     ['nothing in it', '{}'],
     ['another key', { ...good, key: 'ada' }],
-    ['markup as a name', { ...good, name: '<img src=x>' }],
-    ['a formula as a name', { ...good, name: '=1+1' }],
-    ['a path as a name', { ...good, name: '../../ada' }],
+    ['a name that is too long', { ...good, name: 'x'.repeat(61) }],
+    ['a name that is no text', { ...good, name: ['Ada'] }],
     ['an unknown exercise', { ...good, exercise: '../solutions' }],
   ])('%s', async (_, body) => {
     expect(await post(server.room, body)).toBe(400);
@@ -109,6 +108,8 @@ test('attempts are only taken while the instructor collects them, and `npm run g
   expect(await post(`${server.room}/files`, { key, files })).toBe(400);
   expect(await post(`${server.desk}/collect`, {})).toBe(200);
   expect(await post(`${server.room}/files`, { key: 'cd'.repeat(16), files })).toBe(400);
+  for (const empty of [{}, { [id]: ' \n' }])
+    expect(await post(`${server.room}/files`, { key, files: empty })).toBe(400);
   expect(await post(`${server.room}/files`, { key, files })).toBe(200);
   const collected = join(folder, 'collected', STAMP);
   expect(readdirSync(collected).toSorted()).toEqual(['p01-ada-back-row', 'room.csv', 'room.json']);
@@ -199,7 +200,7 @@ test('after a crash, the clock and the collection go on', async () => {
     isGame: false,
     isWriting: true,
   });
-  expect(desk).toMatchObject({ collected: { count: 2 } });
+  expect(desk).toMatchObject({ collected: { upToDate: 2 } });
   expect(checkoutsIn(join(folder, 'twice', STAMP)).checkouts).toMatchObject([
     { name: '李雷', taught: [id] },
     { name: 'Jürgen', checkout: expect.stringContaining('p02-jurgen') },
@@ -221,7 +222,7 @@ test("after a restart, room.csv has earlier exercises' points, also of somebody 
   onTestFinished(close);
   await post(room, { ...good, name: 'Ada', exercise: findExercise('01').id, points: 20 });
   await post(`${desk}/collect`, {});
-  await post(`${room}/files`, { key, files: {} });
+  await post(`${room}/files`, { key, files: { [id]: 'mine' } });
   expect(readFileSync(join(folder, 'points', STAMP, 'room.csv'), 'utf8')).toMatch(
     /"Ada","p01-ada",100,20,.*\s+"Bob","",46,/,
   );
@@ -262,16 +263,19 @@ test('whoever and whatever is missing is named, to the instructor and by `npm ru
   await post(`${desk}/collect`, {});
   await post(room, { ...good, key: cleo, name: 'Cleo' });
   await post(`${room}/leave`, { key: cleo });
-  const [longest, tooLong] = ['\n'.repeat(MAX_BYTES), 'ü'.repeat(MAX_FILE / 2 + 1)];
-  const ada = new Member({ address: room, name: 'Ada', key }, () => {});
-  expect(await ada.handIn({ [id]: longest, [clock]: tooLong })).toEqual([clock]);
+  const [longest, tooLong] = [';'.padEnd(MAX_BYTES, '\n'), 'ü'.repeat(MAX_FILE / 2 + 1)];
+  const laptop = { wishes: NO_WISHES, readCode: () => ({ [id]: longest, [clock]: tooLong }) };
+  const ada = new Member({ address: room, name: 'Ada', key }, () => {}, laptop);
+  await ada.handIn();
+  ada.end();
+  expect(ada.findHandInState()).toEqual({ kind: 'too long', exercises: [clock] });
   // An older laptop sends it all the same, and mustn't hear that all is well.
   expect(await post(`${room}/files`, { key: bob, files: { [id]: tooLong } })).toBe(413);
   const overview = await fetchOverview(desk);
   close();
 
   const missing = ['Ada (too long: lamport-clock.ts)', `Bob (too long: ${file})`, 'Cleo'];
-  expect(overview).toMatchObject({ collected: { count: 0, missing } });
+  expect(overview).toMatchObject({ collected: { upToDate: 0, older: [], missing } });
   expect(readFileSync(join(collected, 'p01-ada', 'exercises', id, file), 'utf8')).toBe(longest);
   expect(readFileSync(join(collected, 'room.csv'), 'utf8')).toMatch(/ada",46,.*\n.*bob",10,/);
   const nothing = { folder: { message: 'not handed in' } };

@@ -154,10 +154,16 @@ export async function serveRoom({
     if (room !== current.room) return text(404, NO_WORD);
     if (!room.take(read)) return text(503, 'The room is full.');
     onReport?.();
-    collector.attempts?.expect(read.key);
-    const collects = collector.attempts?.has(read.key) === false;
-    const { name, isHelped } = room.person(read.key) ?? {};
-    return json({ ...describeNow(), name, collects, isHelped } satisfies RoomAnswer);
+    const person = room.person(read.key) as Person;
+    const { attempts } = collector;
+    attempts?.follow(person);
+    return json({
+      ...describeNow(),
+      name: person.name,
+      isHelped: person.isHelped,
+      collects: attempts !== undefined,
+      held: attempts?.heldOf(person),
+    } satisfies RoomAnswer);
   }
 
   /** Saves somebody's files, but only while the instructor collects, and only if that person is in the room. */
@@ -168,8 +174,12 @@ export async function serveRoom({
     if (read === undefined || person === undefined || attempts === undefined) {
       return text(400, 'Nobody collects that.');
     }
+    if (Object.keys(read.files).length + read.tooLong.length === 0)
+      return text(400, 'There is no code in that.');
     if (!attempts.save(read, person)) return text(503, 'There are too many.');
-    return read.isUnaware ? text(413, 'A file is too long.') : json({});
+    return read.isUnaware
+      ? text(413, 'A file is too long.')
+      : json({ held: attempts.heldOf(person) });
   }
 
   async function deskOverview(): Promise<Desk> {
@@ -182,8 +192,7 @@ export async function serveRoom({
       people: room.seats(),
       common: await stuckTogether(room),
       collected: attempts && {
-        count: attempts.count,
-        missing: attempts.missing,
+        ...attempts.tally(),
         next: `npm run grade ${quotePath(relative(workingDirectory(), attempts.folder))}`,
       },
     };

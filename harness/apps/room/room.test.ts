@@ -5,7 +5,8 @@ import { exercises, findExercise } from '../../workspace/exercises/catalog.ts';
 import { guaranteeTable } from '../../workspace/exercises/guarantee-table.ts';
 import { knownFailures } from '../../workspace/exercises/known-failures.ts';
 import { knownMistakes } from '../../workspace/exercises/known-mistakes.ts';
-import { isProgress, type AttendeeProgress } from './progress.ts';
+import { digestOfKey } from './names.ts';
+import { isProgress, type StoredProgress } from './progress.ts';
 import { Room } from './room.ts';
 import { shareOfGreen } from './seat.ts';
 import { stuckTogether } from './stuck-together.ts';
@@ -53,7 +54,7 @@ function startRoom(): void {
     taught: [],
   };
   room = new Room(exercises(), day, undefined, {
-    stored: (JSON.parse(file) as AttendeeProgress[]).filter(isProgress),
+    stored: (JSON.parse(file) as StoredProgress[]).filter(isProgress),
     store: (all) => (file = JSON.stringify(all)),
   });
 }
@@ -121,6 +122,19 @@ test('after a restart, people have waited and been stuck for as long as before',
   expect(seats.map(({ waits }) => waits)).toEqual([360, 240, undefined]);
 });
 
+test('a restart keeps the raised hand of a sleeping laptop, until the instructor has been there', () => {
+  const asking = report('ada', 2, { needsHelp: true });
+  room.take(asking);
+  nowMs += 5 * MINUTE;
+  startRoom();
+  expect(room.seats()).toMatchObject([{ name: 'ada', waits: 300, isAway: true }]);
+  expect(room.tally().here).toBe(0);
+  room.helped('ada');
+  startRoom();
+  room.take(asking);
+  expect(room.seats()).toMatchObject([{ waits: undefined, isAway: false }]);
+});
+
 test('a night without a room makes nobody stuck or missing', () => {
   room.take(report('ada', 2));
   wait(3);
@@ -131,13 +145,24 @@ test('a night without a room makes nobody stuck or missing', () => {
   expect(room.seats()[0]).toMatchObject({ isStuck: false, at: { seconds: 180 } });
 });
 
-test("the room stores nobody's key or code, and nothing of somebody who has left", () => {
-  room.take(report('ada', 2, { key: 'secret', shown: { code: 'secret', story: 'secret' } }));
+test("the room stores nobody's key or code, and only the points of somebody who has left", () => {
+  room.take(
+    report('ada', 2, { key: 'secret', points: 20, shown: { code: 'secret', story: 'secret' } }),
+  );
   expect(file).toContain('ada');
   expect(file).not.toContain('secret');
   startRoom();
   room.forget('secret');
-  expect(file).toBe('[]');
+  expect(JSON.parse(file)).toEqual([{ who: digestOfKey('secret'), points: { [paxos.id]: 20 } }]);
+});
+
+test('who leaves and comes back under another name has their points, also after a restart', () => {
+  room.take(report('bbo', 2, { points: 20 }));
+  room.forget('bbo');
+  startRoom();
+  expect(room.seats()).toEqual([]);
+  room.take(report('bbo', 0, { name: 'bob', exercise: undefined }));
+  expect(room.people).toMatchObject([{ name: 'bob', points: { [paxos.id]: 20 } }]);
 });
 
 test('reading the lesson makes nobody stuck, and costs no points', () => {

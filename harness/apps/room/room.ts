@@ -4,12 +4,13 @@
 import { createHash } from 'node:crypto';
 import { stepsNamed } from '../../teaching/marking/mark.ts';
 import type { ClassTally, Seat } from './seat.ts';
-import { compareNames, type RoomReport } from './report.ts';
+import type { RoomReport } from './report.ts';
+import { compareNames } from './typed-name.ts';
 import type { Exercise } from '../../workspace/exercises/catalog.ts';
 import { type GuaranteeRow, guaranteeTable } from '../../workspace/exercises/guarantee-table.ts';
 import { focusOf, isRed } from '../../workspace/runner/focus.ts';
 import { digestOfKey, Names } from './names.ts';
-import type { AttendeeProgress, ProgressStore } from './progress.ts';
+import type { AttendeeProgress, LeftPoints, ProgressStore } from './progress.ts';
 import { NIGHT_MS } from './day/morning.ts';
 import type { Day } from './day/day.ts';
 
@@ -23,6 +24,9 @@ export interface Person extends AttendeeProgress {
   readonly report: RoomReport;
 }
 
+/** Somebody who hasn't been back since a restart has no report. */
+type Attendee = AttendeeProgress & Partial<Person>;
+
 type RoomDay = Pick<Day, 'now' | 'workingMs' | 'exercise' | 'taught'>;
 
 /** Everybody who's in the room. Their names and progress outlast the command, and their laptops report the rest again. */
@@ -34,7 +38,9 @@ export class Room {
   readonly #names: Names;
   readonly #disk: ProgressStore;
   /** The people of the last room who haven't reported to this one yet, by their digests. */
-  readonly #expected: Map<string, AttendeeProgress>;
+  readonly #expected = new Map<string, AttendeeProgress>();
+  /** The points of those who have left, the latest last. */
+  #left: readonly LeftPoints[];
   #storedAt = -Infinity;
 
   constructor(
@@ -49,7 +55,9 @@ export class Room {
     this.day = day;
     this.#names = names;
     this.#disk = disk;
-    this.#expected = new Map(disk.stored?.map((each) => [each.who, each]));
+    const { stored = [] } = disk;
+    for (const each of stored) if ('name' in each) this.#expected.set(each.who, each);
+    this.#left = stored.filter((each) => !('name' in each));
   }
 
   get people(): readonly Person[] {
@@ -57,7 +65,7 @@ export class Room {
   }
 
   /** Everybody in the room, and those who were here earlier today but haven't been back since a restart. */
-  get attendance(): readonly AttendeeProgress[] {
+  get attendance(): readonly Attendee[] {
     const isOfToday = ({ seenAt }: AttendeeProgress) => this.day.now() - seenAt < NIGHT_MS;
     return [...this.people, ...[...this.#expected.values()].filter(isOfToday)];
   }
@@ -66,19 +74,29 @@ export class Room {
     return this.#people.get(key);
   }
 
+  /** Forgets everything about somebody except their points. */
   forget(key: string): void {
-    const wasKnown = this.#people.delete(key) || this.#expected.delete(digestOfKey(key));
+    const who = digestOfKey(key);
+    const known = this.#people.get(key) ?? this.#expected.get(who);
     this.#names.release(key);
-    if (wasKnown) this.#store();
+    if (known === undefined) return;
+    this.#people.delete(key);
+    this.#expected.delete(who);
+    if (Object.keys(known.points).length > 0)
+      this.#left = [...this.#left, { who, points: known.points }].slice(-MAX_PEOPLE);
+    this.#store();
   }
 
   /** Lowers somebody's hand, and gives them time before they count as stuck again. */
   helped(name: string): void {
-    const person = this.people.find((each) => each.name === name);
+    const person = this.attendance.find((each) => each.name === name);
     if (person === undefined) return;
+    const { who, report, askedAt } = person;
     const at = person.at && { ...person.at, since: this.day.workingMs };
-    const isHelped = person.report.needsHelp;
-    this.#people.set(person.report.key, { ...person, at, askedAt: undefined, isHelped });
+    const isHelped = askedAt !== undefined || person.isHelped === true;
+    const helped = { ...person, at, askedAt: undefined, isHelped };
+    if (report === undefined) this.#expected.set(who, helped);
+    else this.#people.set(report.key, { ...helped, report });
     this.#store();
   }
 
@@ -88,6 +106,7 @@ export class Room {
     if (known === undefined && this.#people.size >= MAX_PEOPLE && !this.#forgetOne()) return false;
     const who = digestOfKey(report.key);
     const before = known ?? this.#expected.get(who);
+    const left = this.#left.find((each) => each.who === who);
     const now = this.day.workingMs;
     // The time for which a laptop was away, or showed something other than the code, doesn't count as being stuck.
     const wasPaused = before !== undefined && (this.#isAway(before) || !before.isWriting);
@@ -105,6 +124,7 @@ export class Room {
     const person: Person = {
       who,
       name: known?.report.name === report.name ? known.name : this.#names.give(report),
+      isAnonymous: report.name === '',
       report,
       exercise: report.exercise,
       isWriting: (report.stage ?? 'build') === 'build',
@@ -113,10 +133,11 @@ export class Room {
       at: focus && { id: focus.id, verdict: focus.verdict, since },
       askedAt: report.needsHelp && !isHelped ? (before?.askedAt ?? now) : undefined,
       isHelped,
-      points: { ...before?.points, ...(task && countPoints(task, report)) },
+      points: { ...(before ?? left)?.points, ...(task && countPoints(task, report)) },
     };
     this.#people.set(report.key, person);
     this.#expected.delete(who);
+    if (left !== undefined) this.#left = this.#left.filter((each) => each !== left);
     const isNews = before === undefined || describeNews(before) !== describeNews(person);
     if (isNews || person.seenAt - this.#storedAt >= STORE_EVERY_MS) this.#store();
     return true;
@@ -169,18 +190,18 @@ export class Room {
   /** Everybody, for the instructor's page. People who asked for help come first, then those who are stuck longest. */
   seats(): readonly Seat[] {
     const secondsSince = (ms: number) => Math.round((this.day.workingMs - ms) / 1000);
-    const seats = this.people.map((person): Seat => {
-      const { name, report, at, askedAt } = person;
+    const seats = this.attendance.map((person): Seat => {
+      const { name, isAnonymous = false, exercise, report, at, askedAt } = person;
       return {
         name,
-        isAnonymous: report.name === '',
-        stage: report.stage,
-        exercise: report.exercise,
+        isAnonymous,
+        stage: report?.stage,
+        exercise,
         at: at && { id: at.id, isRed: isRed(at), seconds: secondsSince(at.since) },
         waits: askedAt === undefined ? undefined : secondsSince(askedAt),
         isStuck: this.#isStuck(person),
-        isAway: this.#isAway(person),
-        codeVersion: codeVersionOf(report),
+        isAway: report === undefined || this.#isAway(person),
+        codeVersion: report && codeVersionOf(report),
       };
     });
     const urgency = ({ waits, isStuck, at }: Seat) =>
@@ -198,7 +219,10 @@ export class Room {
   /** Reports are left out, because they have people's keys and code. */
   #store(): void {
     const present = this.people.map(({ report: _, ...progress }) => progress);
-    this.#disk.store([...this.#expected.values(), ...present].slice(-MAX_PEOPLE));
+    this.#disk.store([
+      ...this.#left,
+      ...[...this.#expected.values(), ...present].slice(-MAX_PEOPLE),
+    ]);
     this.#storedAt = this.day.now();
   }
 
@@ -207,7 +231,7 @@ export class Room {
   }
 
   /** A step that's still to do gets more time than a failure, because people first have to read the lesson and think. */
-  #isStuck({ at, isWriting }: Person): boolean {
+  #isStuck({ at, isWriting }: AttendeeProgress): boolean {
     if (at === undefined || !isWriting) return false;
     const timeout = at.verdict === 'to do' ? THINKING_TIMEOUT_MS : RED_TIMEOUT_MS;
     return this.day.workingMs - at.since >= timeout;
@@ -237,8 +261,8 @@ export function codeVersionOf({ shown }: RoomReport): string | undefined {
 }
 
 /** The part of somebody's progress that's stored as soon as it changes. */
-function describeNews({ points, askedAt, isHelped, at }: AttendeeProgress): string {
-  return JSON.stringify([points, askedAt, isHelped, at?.id]);
+function describeNews({ name, points, askedAt, isHelped, at }: AttendeeProgress): string {
+  return JSON.stringify([name, points, askedAt, isHelped, at?.id]);
 }
 
 /** A report's points under its exercise's id, or nothing if no test has run. Older releases only send verdicts. */

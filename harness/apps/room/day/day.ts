@@ -3,7 +3,7 @@
 import type { GivenName } from '../names.ts';
 import type { Projected } from '../overview.ts';
 import type { DayPlan, DayStop } from '../plan/stop.ts';
-import type { AttendeeProgress } from '../progress.ts';
+import type { StoredProgress } from '../progress.ts';
 import type { Caught } from '../report.ts';
 import { type DayMove, moveDay } from './moves.ts';
 import {
@@ -29,7 +29,7 @@ export interface Decided {
   /** The folder in which attempts are collected, once the instructor has asked for them. */
   readonly collectsIn?: string | undefined;
   readonly names?: readonly GivenName[] | undefined;
-  readonly progress?: readonly AttendeeProgress[] | undefined;
+  readonly progress?: readonly StoredProgress[] | undefined;
   readonly bestRuns?: readonly BestRun[] | undefined;
 }
 

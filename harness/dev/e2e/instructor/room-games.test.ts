@@ -135,6 +135,29 @@ describe.skipIf(lacksChromium)('a room in several windows', () => {
     expect(await desk.innerText('#code')).toBe('');
   });
 
+  test('each tab knows whether the instructor has the present code, and a corrected name is shown as typed', async () => {
+    const [first, second] = tabs as [Page, Page];
+    const editor = first.frameLocator('#kata').locator('.cm-content:visible').first();
+    await editor.pressSequentially(' ');
+    await button(desk, 'Collect').click();
+    await desk.getByText('Missing: Ada.').waitFor();
+    await first.dispatchEvent('body', 'online');
+    await button(first, 'Hand in my code').click();
+    for (const tab of tabs) await tab.getByText('Your instructor has your code.').waitFor();
+    await editor.pressSequentially(' ');
+    for (const tab of tabs) await tab.getByText('has an older version of your code').waitFor();
+
+    const name = '<i>Ana</i>/Ben (seat 3)';
+    await button(second, 'Change name').click();
+    await second.getByRole('textbox').fill(name);
+    await second.keyboard.press('Enter');
+    await first.getByText(`In the room as ${name}`).waitFor();
+    await desk.getByText(`Older version: ${name}.`).waitFor();
+    await button(first, 'Hand in again').click();
+    await desk.getByText('1 of 1 handed in.').waitFor();
+    expect(await first.innerText('#status')).toBe('Your instructor has your code.');
+  });
+
   test('Helped lowers the hand in each tab, and who leaves in one has left in all', async () => {
     const [first, second] = tabs as [Page, Page];
     await button(desk, 'Helped').click();
@@ -144,6 +167,21 @@ describe.skipIf(lacksChromium)('a room in several windows', () => {
     await button(second, 'Leave').click();
     await button(first, 'Join').waitFor();
     await first.context().close();
+  });
+
+  test('code that the browser refuses to save is handed in all the same', async () => {
+    const bob = await (await browser.newContext({ reducedMotion: 'reduce' })).newPage();
+    await bob.addInitScript("Storage.prototype.setItem = () => { throw new Error('Full'); }");
+    await bob.goto(room.room);
+    await button(bob, 'Join').click();
+    await bob.getByText('you have none to hand in').waitFor();
+    await bob.evaluate("void open('/playground.html#00/build', 'kata')");
+    await bob.frameLocator('#kata').locator('.cm-content:visible').first().pressSequentially(' ');
+    await button(bob, 'Hand in my code').click();
+    await bob.getByText('Your instructor has your code.').waitFor();
+    await desk.getByText('2 of 2 handed in.').waitFor();
+    expect(await desk.innerText('#handed-in')).not.toContain('Missing');
+    await bob.context().close();
   });
 
   test('a day that begins again has no moves, and deletes what its rehearsal has stored', async () => {

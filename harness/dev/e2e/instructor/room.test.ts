@@ -195,7 +195,7 @@ describe.skipIf(lacksChromium || !hasTmux())('a workshop', () => {
     await button(ada, 'Hand in my code').click();
     await ada.getByText('Your instructor has your code.').waitFor();
     expect.soft(await findBarriersInEachView(ada)).toEqual([]);
-    await instructor.getByText('Missing: Hal · Lea.').waitFor();
+    await instructor.getByText('Missing: Hal (no code) · Lea (no code).').waitFor();
   });
 
   test("Back undoes a clock's start and its end, and a break returns to the clock", async () => {
@@ -284,6 +284,10 @@ describe.skipIf(lacksChromium || !hasTmux())('a workshop', () => {
     await screen.says('Press g to give yours.');
     screen.press('g');
     await screen.says('Your instructor has all your files.');
+    const attempt = 'exercises/01-lamport-clock/lamport-clock.ts';
+    checkout.write(attempt, `${checkout.read(attempt)}// A change\n`);
+    await screen.says('Your instructor has an older version of your code.');
+    await instructor.getByText('Older version: Bob.').waitFor();
     screen.press('s');
     await screen.says('Your instructor sees your code now.');
     screen.press('w');

@@ -1,0 +1,186 @@
+import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { beforeEach, describe, expect, test } from 'vitest';
+import { findExercise } from '../../workspace/exercises/catalog.ts';
+import { save } from '../../workspace/system/save.ts';
+import { makeTemporaryFolder } from '../../workspace/system/temporary-folder.ts';
+import { checkoutsIn } from '../grade/hand-ins/checkouts.ts';
+import { Attempts } from './attempts.ts';
+import { type CodeFiles, digestFiles, findHandInState, packFiles } from './hand-in.ts';
+import { digestOfKey } from './names.ts';
+import type { RoomReport } from './report.ts';
+import { type Person, Room } from './room.ts';
+
+const [quorum, clock] = [findExercise('00'), findExercise('01')];
+const day = { now: () => 0, workingMs: 0, exercise: quorum.id, taught: [] };
+
+let folder: string;
+let room: Room;
+let attempts: Attempts;
+beforeEach(() => {
+  folder = makeTemporaryFolder();
+  startRoom();
+});
+
+function startRoom(): void {
+  room = new Room([quorum, clock], day);
+  attempts = new Attempts(room, folder);
+}
+
+/** Sends the report of a laptop that has this code. Unless `more` has another key, it's always the same laptop. */
+function report(name: string, code: CodeFiles, more: Partial<RoomReport> = {}): Person {
+  const { key = 'key' } = more;
+  const digests = digestFiles(code);
+  const usual = { key, name, needsHelp: false, exercise: quorum.id, verdicts: {}, told: '' };
+  room.take({ ...usual, digests, ...more });
+  const person = room.person(key) as Person;
+  attempts.follow(person);
+  return person;
+}
+
+function handIn(name: string, code: CodeFiles, more: Partial<RoomReport> = {}): void {
+  const person = report(name, code, more);
+  attempts.save({ key: person.report.key, ...packFiles(code) }, person);
+}
+
+/** What the screen of a laptop with this code says. */
+function stateOf(code: CodeFiles): string {
+  const held = attempts.heldOf({ who: digestOfKey('key') });
+  return findHandInState({ collects: true, held }, () => code).kind;
+}
+
+const readRows = () => readFileSync(join(folder, 'room.csv'), 'utf8').split('\n').slice(1, -1);
+const listGraded = () => checkoutsIn(folder).checkouts.map(({ name }) => name);
+const first = { [quorum.id]: 'const size = 1;' };
+
+describe('a hand-in', () => {
+  test.each([
+    ['a number', { [quorum.id]: 'const size = 2;' }],
+    ['another exercise', { ...first, [clock.id]: 'tick' }],
+  ])('is an older version at both ends once %s has changed, also after a restart', (_, second) => {
+    expect(stateOf(first)).toBe('missing');
+    handIn('Ada', first, { points: 10 });
+    report('Ada', second, { points: 100 });
+    startRoom();
+    expect([stateOf(first), stateOf(second)]).toEqual(['up to date', 'older']);
+    expect(attempts.tally()).toEqual({ upToDate: 0, older: ['Ada'], missing: [] });
+    expect(readRows()).toEqual(['"Ada","p01-ada",10,""']);
+
+    handIn('Ada', second, { points: 100 });
+    expect(stateOf(second)).toBe('up to date');
+    expect(attempts.tally()).toEqual({ upToDate: 1, older: [], missing: [] });
+    expect(readRows()).toEqual(['"Ada","p01-ada",100,""']);
+  });
+
+  test('is up to date again when the change is undone', () => {
+    handIn('Ada', first);
+    report('Ada', { [quorum.id]: 'a slip' });
+    report('Ada', first);
+    expect(attempts.tally()).toEqual({ upToDate: 1, older: [], missing: [] });
+  });
+
+  test.each([
+    ["Windows' line ends", { [quorum.id]: '\ufeffa\r\nb\r\n' }],
+    ['half an emoji', { [quorum.id]: '🙂 \ud83d' }],
+    ["an exercise that the room doesn't have", { ...first, '99-other': 'other' }],
+  ])('with %s is up to date', (_, code) => {
+    handIn('Ada', code);
+    expect(stateOf(code)).toBe('up to date');
+  });
+
+  test('from an older release, which sends no digests, is up to date until its points change', () => {
+    handIn('Ada', first, { digests: undefined, points: 10 });
+    report('Ada', first, { digests: undefined, points: 10 });
+    expect(attempts.tally().upToDate).toBe(1);
+    report('Ada', first, { digests: undefined, points: 100 });
+    expect(attempts.tally().older).toEqual(['Ada']);
+  });
+
+  test('of a blank file replaces nothing', () => {
+    handIn('Ada', first);
+    handIn('Ada', { [quorum.id]: ' \n', [clock.id]: 'tick' });
+    const path = join(folder, 'p01-ada', 'exercises', quorum.id, quorum.file);
+    expect(readFileSync(path, 'utf8')).toBe(first[quorum.id]);
+  });
+
+  test("isn't offered to somebody without code, and the instructor learns why it's missing", () => {
+    const blank = { [quorum.id]: '\n' };
+    report('Hal', blank);
+    expect(stateOf(blank)).toBe('no code');
+    expect(attempts.tally().missing).toEqual(['Hal (no code)']);
+  });
+});
+
+describe('a name', () => {
+  test('that is corrected reaches the folder, room.csv and the grades, with all points', () => {
+    report('Bbo', first, { points: 100 });
+    handIn('Bbo', first, { exercise: clock.id, points: 20 });
+    report('Bob', first, { exercise: clock.id });
+    expect(readdirSync(folder).toSorted()).toEqual(['p01-bob', 'room.csv', 'room.json']);
+    expect(readRows()).toEqual(['"Bob","p01-bob",100,20']);
+    expect(listGraded()).toEqual(['Bob']);
+    expect(stateOf(first)).toBe('up to date');
+  });
+
+  test('is also corrected for somebody who has handed in nothing', () => {
+    report('Bbo', first, { points: 10 });
+    report('Bob', first);
+    expect(attempts.tally().missing).toEqual(['Bob']);
+    expect(readRows()).toEqual(['"Bob","",10,""']);
+  });
+
+  test("stays if its owner comes back without one, and can't be taken once they've left", () => {
+    handIn('Ada', first);
+    handIn('Eve', first, { key: 'other' });
+    report('', first);
+    report('Ada', first, { key: 'other' });
+    expect(listGraded()).toEqual(['Ada', 'Ada (p02)']);
+  });
+
+  test.each([
+    ['Ana/Ben (seat 3)', '"Ana/Ben (seat 3)","p01-ana-ben-seat-3"'],
+    ['../..\\CON', '"../..\\CON","p01-con"'],
+    ['=1+1', `"'=1+1","p01-1-1"`],
+    ['"Ada";@home', `"""Ada"";'@home","p01-ada-home"`],
+    ['🙂', '"🙂","p01"'],
+  ])('such as %s is escaped in room.csv and as a folder, and graded as typed', (name, cells) => {
+    handIn(name, first);
+    expect(readRows()).toEqual([`${cells},"",""`]);
+    expect(listGraded()).toEqual([name]);
+  });
+});
+
+describe('a collection of version 0.15.0', () => {
+  beforeEach(() => {
+    const entry = (key: string, name: string) => ({ who: digestOfKey(key), name, points: {} });
+    const people = [
+      { ...entry('key', 'Bbo'), folder: 'p01-bbo', points: { [clock.id]: 20 }, isDone: true },
+      { ...entry('hal', 'Hal'), folder: 'p02-hal', isDone: true, tooLong: [] },
+    ];
+    const list = { taught: [], people, absent: [entry('cleo', 'Cleo')] };
+    writeFileSync(join(folder, 'room.json'), JSON.stringify(list));
+    save(join(folder, 'p01-bbo', 'exercises', quorum.id, quorum.file), 'const size = 1;');
+    mkdirSync(join(folder, 'p02-hal'));
+    startRoom();
+  });
+
+  test('goes on with its files and its points', () => {
+    report('Bob', first);
+    expect(stateOf(first)).toBe('up to date');
+    expect(existsSync(join(folder, 'p01-bob'))).toBe(true);
+    expect(readRows()).toEqual([
+      '"Bob","p01-bob","",20',
+      '"Hal","p02-hal","",""',
+      '"Cleo","","",""',
+    ]);
+  });
+
+  test("counts an empty hand-in as missing, on the instructor's page and in the grades", () => {
+    expect(attempts.tally()).toEqual({ upToDate: 1, older: [], missing: ['Cleo', 'Hal'] });
+    const nothing = { folder: { message: 'not handed in' } };
+    expect(checkoutsIn(folder)).toMatchObject({
+      checkouts: [{ name: 'Bbo' }, { name: 'Hal', ...nothing }, { name: 'Cleo', ...nothing }],
+      leftOut: [],
+    });
+  });
+});

@@ -1,0 +1,210 @@
+// Stores the attempts that people hand in after the instructor has pressed Collect. Each person gets a folder that
+// `npm run grade` can read. Beside those, room.json lists who has handed in and who hasn't, so that collecting goes on
+// after a crash, and room.csv has everybody's points for a spreadsheet.
+import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync } from 'node:fs';
+import { join } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
+import { spreadsheet } from '../../engine/text/csv.ts';
+import { save } from '../../workspace/system/save.ts';
+import { tryToGet } from '../../workspace/system/try-to-get.ts';
+import {
+  type Absent,
+  type Collected,
+  type Collection,
+  COLLECTION,
+  collectionIn,
+  TABLE,
+} from './collection.ts';
+import { digestCode, listChanged } from './hand-in.ts';
+import type { CollectionTally } from './overview.ts';
+import type { CodeDigests, HandedIn } from './report.ts';
+import { MAX_PEOPLE, type Person, type Room } from './room.ts';
+import { compareNames } from './typed-name.ts';
+
+/** The attempts of a room: a folder for each person who handed theirs in, and a table of everybody. */
+export class Attempts {
+  readonly folder: string;
+  readonly #room: Room;
+  readonly #people: Map<string, Collected>;
+  /** Who hasn't handed in anything, by digest. People stay listed if they leave, or if the room crashes. */
+  readonly #absent: Map<string, Absent>;
+  /** The digests of the files in people's folders, by folder, so that a report needn't read them all again. */
+  readonly #digests = new Map<string, CodeDigests>();
+
+  /** If the folder has attempts from earlier, the collection goes on with those. */
+  constructor(room: Room, folder: string) {
+    [this.#room, this.folder] = [room, folder];
+    const { people = [], absent = [] } = collectionIn(folder) ?? {};
+    this.#people = new Map(people.map((each) => [each.who, each]));
+    this.#absent = new Map(absent.flatMap((each) => (each.who ? [[each.who, each]] : [])));
+  }
+
+  tally(): CollectionTally {
+    const older: string[] = [];
+    const missing: string[] = [];
+    let upToDate = 0;
+    const withoutCode = new Set(this.#room.people.filter(hasNoCode).map(({ who }) => who));
+    const describe = ({ who, name }: Absent) => (withoutCode.has(who) ? `${name} (no code)` : name);
+    for (const each of this.#people.values()) {
+      const { name, isDone, tooLong = [] } = each;
+      if (tooLong.length > 0) missing.push(`${name} (too long: ${tooLong.join(', ')})`);
+      else if (this.heldOf(each) === undefined) missing.push(describe(each));
+      else if (isDone) upToDate++;
+      else older.push(name);
+    }
+    missing.push(...[...this.#absent.values()].map(describe));
+    return {
+      upToDate,
+      older: older.toSorted(compareNames),
+      missing: missing.toSorted(compareNames),
+    };
+  }
+
+  /** The digests of somebody's collected files, as in a `RoomAnswer`. Undefined if they've handed in nothing. */
+  heldOf({ who }: Pick<Person, 'who'>): CodeDigests | undefined {
+    const known = this.#people.get(who);
+    if (known === undefined || !existsSync(join(this.folder, known.folder))) return undefined;
+    const held = this.#digests.get(known.folder) ?? this.#digestFolder(known.folder);
+    this.#digests.set(known.folder, held);
+    return known.tooLong?.length || Object.values(held).some(Boolean) ? held : undefined;
+  }
+
+  /** Brings the lists up to date with somebody's latest report, in which their name or their code may have changed. */
+  follow(person: Person): void {
+    const { who, name, report } = person;
+    const known = this.#people.get(who);
+    if (known === undefined) {
+      const listed = this.#absent.get(who);
+      const isListed = isDeepStrictEqual(listed, { who, name, points: person.points });
+      if (!isListed && (listed || this.#absent.size < MAX_PEOPLE)) this.saveLists();
+      return;
+    }
+    // Somebody who comes back without a name hasn't corrected it, and the instructor has to know whose files these are.
+    const named = report.name === '' ? known : this.#rename(known, name);
+    this.#people.set(who, named);
+    const isDone = this.#holdsCodeOf(person, known);
+    // The tests may finish after a hand-in, and their points count as long as they're about the collected code.
+    const points = { ...known.points, ...(isDone ? person.points : {}) };
+    const latest = { ...named, points, isDone, ...(isDone ? { tooLong: [] } : {}) };
+    this.#people.set(who, latest);
+    if (!isDeepStrictEqual(latest, known)) this.saveLists();
+  }
+
+  /**
+   * Saves somebody's files as `npm run grade` takes them.
+   *
+   * @returns false if the collection is full
+   */
+  save({ files, tooLong }: HandedIn, { who, name, points }: Person): boolean {
+    if (!this.#people.has(who) && this.#people.size >= MAX_PEOPLE) return false;
+    const known = this.#people.get(who) ?? this.#newcomer(who, name);
+    this.#digests.delete(known.folder);
+    mkdirSync(join(this.folder, known.folder), { recursive: true });
+    for (const [id, code] of Object.entries(files)) {
+      const task = this.#room.tasks.get(id);
+      if (task !== undefined) this.#write(join(known.folder, 'exercises', id, task.file), code);
+    }
+    this.#people.set(who, {
+      ...known,
+      points: { ...known.points, ...points },
+      isDone: tooLong.length === 0,
+      tooLong: tooLong.flatMap((id) => this.#room.tasks.get(id)?.file ?? []),
+    });
+    this.#absent.delete(who);
+    this.saveLists();
+    return true;
+  }
+
+  /** Writes room.json and room.csv. Everybody in the room who has handed in nothing is listed as absent. */
+  saveLists(): void {
+    const people = [...this.#people.values()];
+    for (const { who, name, points } of this.#room.attendance) {
+      if (!this.#people.has(who)) this.#absent.set(who, { who, name, points });
+    }
+    const absent = [...this.#absent.values()];
+    const ids = [...this.#room.tasks.keys()];
+    const rows = [...people, ...absent.map((each) => ({ ...each, folder: '' }))].map(
+      ({ name, folder, points }) => [name, folder, ...ids.map((id) => points[id] ?? '')],
+    );
+    const collection: Collection = { taught: this.#room.day.taught, people, absent };
+    this.#write(COLLECTION, `${JSON.stringify(collection)}\n`);
+    save(join(this.folder, TABLE), spreadsheet([['name', 'folder', ...ids], ...rows]));
+  }
+
+  /** Whether somebody's folder has their present code. */
+  #holdsCodeOf(person: Person, known: Collected): boolean {
+    const held = this.heldOf(person);
+    const { digests } = person.report;
+    if (held === undefined) return false;
+    if (digests !== undefined) return listChanged(digests, held).length === 0;
+    // An older release sends no digests, so only its points can show that the code has changed.
+    return known.isDone && isDeepStrictEqual(known.points, { ...known.points, ...person.points });
+  }
+
+  #digestFolder(folder: string): CodeDigests {
+    const digests = [...this.#room.tasks.values()].map(({ id, file }) => {
+      const path = join(this.folder, folder, 'exercises', id, file);
+      const code = existsSync(path) ? readFileSync(path, 'utf8') : '';
+      return [id, code.trim() === '' ? '' : digestCode(code)];
+    });
+    return Object.fromEntries(digests);
+  }
+
+  /** The entry for a person's first hand-in, with the next free number. */
+  #newcomer(who: string, name: string): Collected {
+    // A crash may have left a folder that isn't in the list.
+    const found = tryToGet(() => readdirSync(this.folder)) ?? [];
+    const listed = [...this.#people.values()].map(({ folder }) => folder);
+    const number = Math.max(0, ...[...found, ...listed].map(numberOfFolder)) + 1;
+    return { who, ...this.#label(who, name, number), points: {}, isDone: false };
+  }
+
+  /** Gives somebody's entry and their folder the name that they have now. */
+  #rename(known: Collected, wanted: string): Collected {
+    const { name, folder } = this.#label(known.who, wanted, numberOfFolder(known.folder));
+    if (folder === known.folder) return { ...known, name };
+    // Windows refuses while a program has one of the files open. The next report then tries again.
+    tryToGet(() => renameSync(join(this.folder, known.folder), join(this.folder, folder)));
+    this.#digests.delete(known.folder);
+    return {
+      ...known,
+      name,
+      folder: existsSync(join(this.folder, folder)) ? folder : known.folder,
+    };
+  }
+
+  /**
+   * A name that nobody else in the collection has, and a folder such as `p07-ada`, which every system takes. The folder
+   * can't begin with its number, because it would then look like an exercise.
+   */
+  #label(who: string, name: string, number: number): Pick<Collected, 'name' | 'folder'> {
+    const prefix = `p${String(number).padStart(2, '0')}`;
+    const words = name
+      .normalize('NFKD')
+      .replaceAll(/\p{M}/gu, '')
+      .toLowerCase()
+      .match(/[a-z\d]+/g);
+    const isTaken = [...this.#people.values()].some((it) => it.who !== who && it.name === name);
+    return {
+      name: isTaken ? `${name} (${prefix})` : name,
+      folder: [prefix, ...(words ?? [])].join('-').slice(0, MAX_FOLDER_NAME),
+    };
+  }
+
+  /** Writes a file atomically, so that a crash leaves either the old text or the new one. */
+  #write(name: string, text: string): void {
+    save(join(this.folder, name), text, 'atomic');
+  }
+}
+
+function hasNoCode({ report: { digests } }: Person): boolean {
+  return digests !== undefined && Object.keys(digests).length === 0;
+}
+
+/** 7 for `p07-ada`, and 0 for anything that isn't a person's folder. */
+function numberOfFolder(name: string): number {
+  return Number(/^p(\d+)/.exec(name)?.[1] ?? 0);
+}
+
+/** In characters. Windows limits a whole path to 260. */
+const MAX_FOLDER_NAME = 50;
