@@ -15,7 +15,7 @@ import {
   collectionIn,
   TABLE,
 } from './collection.ts';
-import { digestCode, listChanged } from './hand-in.ts';
+import { digestHandedInFile, listChanged } from './hand-in.ts';
 import type { CollectionTally } from './overview.ts';
 import type { CodeDigests, HandedIn } from './report.ts';
 import { MAX_PEOPLE, type Person, type Room } from './room.ts';
@@ -145,7 +145,7 @@ export class Attempts {
     const digests = [...this.#room.tasks.values()].map(({ id, file }) => {
       const path = join(this.folder, folder, 'exercises', id, file);
       const code = existsSync(path) ? readFileSync(path, 'utf8') : '';
-      return [id, code.trim() === '' ? '' : digestCode(code)];
+      return [id, code.trim() === '' ? '' : digestHandedInFile(code)];
     });
     return Object.fromEntries(digests);
   }

@@ -41,11 +41,11 @@ export function listChanged(present: CodeDigests, held: CodeDigests): readonly s
 
 export function digestFiles(code: CodeFiles): CodeDigests {
   const files = Object.entries(withoutBlankFiles(code));
-  return Object.fromEntries(files.map(([id, text]) => [id, digestCode(text)]));
+  return Object.fromEntries(files.map(([id, text]) => [id, digestHandedInFile(text)]));
 }
 
 /** Half an emoji comes back from the disk as U+FFFD, so both get the same digest. */
-export function digestCode(text: string): string {
+export function digestHandedInFile(text: string): string {
   return digestText(text.replaceAll(/\p{Cs}/gu, '\ufffd'));
 }
 
