@@ -3,10 +3,10 @@
 
 /**
  * What a hand-out lacks: the solutions, the instructors' manuals, the slides, which run the solutions, the tests of the
- * harness and their recordings of stored data, which quote them, and two workflows that need those.
+ * harness, which quote them, and two workflows that need those.
  */
 export const ANSWERS =
-  /^(solutions|slides|docs\/teaching|harness\/dev\/e2e\/stored-data)\/|^harness\/.*\.test(-d)?\.ts$|^\.github\/workflows\/(verify|pages)\.yml$/;
+  /^(solutions|slides|docs\/teaching)\/|^harness\/.*\.test(-d)?\.ts$|^\.github\/workflows\/(verify|pages)\.yml$/;
 /** The subject of each commit of a hand-out. */
 export const HAND_OUT = 'Hand out the kata without its solutions';
 /** The page about marks that only a hand-out has. */

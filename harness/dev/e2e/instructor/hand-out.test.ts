@@ -55,7 +55,6 @@ afterAll(() => instructor.remove());
 
 test('neither its files nor its history have a solution', () => {
   expect(git(handOut, ['rev-list', '--all', '--objects'])).not.toMatch(/ (solutions|slides)\//);
-  expect(git(handOut, ['ls-files', 'harness/dev/e2e/stored-data'])).toBe('');
   expect(readFileSync(join(handOut, attempt), 'utf8')).toBe(stub);
 });
 

@@ -1,9 +1,11 @@
-// Reads the recorded files beside this one. A fixture is named by its path here, such as `0.15.0/room.json`.
+// Reads the recorded files in solutions/stored-data/. A fixture is named by its path there, such as `0.15.0/room.json`.
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { ROOT } from '../../../workspace/system/paths.js';
 
 export function readFixture(name: string): Buffer<ArrayBuffer> {
-  return readFileSync(new URL(name, import.meta.url));
+  return readFileSync(join(ROOT, 'solutions', 'stored-data', name));
 }
 
 /** A fixture that maps names to texts: the files of a folder, the keys of a browser's storage, or links. */

@@ -82,7 +82,9 @@ export async function openRoom(fixture: string, now: Date) {
     timerMs: timer && timer.endsAt - timer.startedAt,
     collectsIn: day?.collectsIn,
     names: day?.names?.map(({ name }) => name),
-    progress: day?.progress?.map(({ name, points, at, askedAt }) => {
+    progress: day?.progress?.map((person) => {
+      if (!('name' in person)) return person;
+      const { name, points, at, askedAt } = person;
       return { name, points, stuckAt: at?.id, needsHelp: askedAt !== undefined };
     }),
   };
