@@ -2,6 +2,7 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 
 import { join } from 'node:path';
 import { beforeEach, describe, expect, test } from 'vitest';
 import { findExercise } from '../../workspace/exercises/catalog.ts';
+import { unwrittenStub } from '../../workspace/exercises/stub-in-git.ts';
 import { save } from '../../workspace/system/save.ts';
 import { makeTemporaryFolder } from '../../workspace/system/temporary-folder.ts';
 import { checkoutsIn } from '../grade/hand-ins/checkouts.ts';
@@ -45,7 +46,8 @@ function handIn(name: string, code: CodeFiles, more: Partial<RoomReport> = {}): 
 
 /** What the screen of a laptop with this code says. */
 function stateOf(code: CodeFiles): string {
-  const held = attempts.heldOf({ who: digestOfKey('key') });
+  const sent = { digests: digestFiles(code) };
+  const held = attempts.heldOf({ who: digestOfKey('key'), report: sent } as Person);
   return findHandInState({ collects: true, held }, () => code).kind;
 }
 
@@ -94,6 +96,17 @@ describe('a hand-in', () => {
     expect(attempts.tally().upToDate).toBe(1);
     report('Ada', first, { digests: undefined, points: 100 });
     expect(attempts.tally().older).toEqual(['Ada']);
+  });
+
+  test('keeps its code and its points when somebody starts over, until they write something', () => {
+    const stub = unwrittenStub(quorum);
+    handIn('Ada', first, { points: 100 });
+    expect(stateOf({ [quorum.id]: stub })).toBe('up to date');
+    handIn('Ada', { [quorum.id]: stub, [clock.id]: 'tick' }, { points: 0 });
+    const path = join(folder, 'p01-ada', 'exercises', quorum.id, quorum.file);
+    expect(readFileSync(path, 'utf8')).toBe(first[quorum.id]);
+    expect(readRows()).toEqual(['"Ada","p01-ada",100,""']);
+    expect(stateOf({ [quorum.id]: `${stub}// second try` })).toBe('older');
   });
 
   test('of a blank file replaces nothing', () => {

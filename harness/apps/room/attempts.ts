@@ -5,6 +5,8 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync } from 'no
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { spreadsheet } from '../../engine/text/csv.ts';
+import { blankOf } from '../../workspace/exercises/blank.ts';
+import { unwrittenStub } from '../../workspace/exercises/stub-in-git.ts';
 import { save } from '../../workspace/system/save.ts';
 import { tryToGet } from '../../workspace/system/try-to-get.ts';
 import {
@@ -15,7 +17,7 @@ import {
   collectionIn,
   TABLE,
 } from './collection.ts';
-import { digestHandedInFile, listChanged } from './hand-in.ts';
+import { digestFiles, digestHandedInFile, listChanged } from './hand-in.ts';
 import type { CollectionTally } from './overview.ts';
 import type { CodeDigests, HandedIn } from './report.ts';
 import { MAX_PEOPLE, type Person, type Room } from './room.ts';
@@ -30,6 +32,8 @@ export class Attempts {
   readonly #absent: Map<string, Absent>;
   /** The digests of the files in people's folders, by folder, so that a report needn't read them all again. */
   readonly #digests = new Map<string, CodeDigests>();
+  /** The digests of an exercise's stub and its blank class, by its id. */
+  readonly #starts = new Map<string, readonly string[]>();
 
   /** If the folder has attempts from earlier, the collection goes on with those. */
   constructor(room: Room, folder: string) {
@@ -48,7 +52,7 @@ export class Attempts {
     for (const each of this.#people.values()) {
       const { name, isDone, tooLong = [] } = each;
       if (tooLong.length > 0) missing.push(`${name} (too long: ${tooLong.join(', ')})`);
-      else if (this.heldOf(each) === undefined) missing.push(describe(each));
+      else if (this.#digestsOf(each) === undefined) missing.push(describe(each));
       else if (isDone) upToDate++;
       else older.push(name);
     }
@@ -60,13 +64,13 @@ export class Attempts {
     };
   }
 
-  /** The digests of somebody's collected files, as in a `RoomAnswer`. Undefined if they've handed in nothing. */
-  heldOf({ who }: Pick<Person, 'who'>): CodeDigests | undefined {
-    const known = this.#people.get(who);
-    if (known === undefined || !existsSync(join(this.folder, known.folder))) return undefined;
-    const held = this.#digests.get(known.folder) ?? this.#digestFolder(known.folder);
-    this.#digests.set(known.folder, held);
-    return known.tooLong?.length || Object.values(held).some(Boolean) ? held : undefined;
+  /**
+   * The digests of somebody's collected files, as in a `RoomAnswer`. Undefined if they've handed in nothing. An exercise
+   * in which they've started over is left out, because they have nothing newer to hand in there.
+   */
+  heldOf(person: Person): CodeDigests | undefined {
+    const held = this.#digestsOf(person);
+    return held && omit(held, this.#listStartedOver(person));
   }
 
   /** Brings the lists up to date with somebody's latest report, in which their name or their code may have changed. */
@@ -84,7 +88,10 @@ export class Attempts {
     this.#people.set(who, named);
     const isDone = this.#holdsCodeOf(person, known);
     // The tests may finish after a hand-in, and their points count as long as they're about the collected code.
-    const points = { ...known.points, ...(isDone ? person.points : {}) };
+    const points = {
+      ...known.points,
+      ...(isDone ? omit(person.points, this.#listStartedOver(person)) : {}),
+    };
     const latest = { ...named, points, isDone, ...(isDone ? { tooLong: [] } : {}) };
     this.#people.set(who, latest);
     if (!isDeepStrictEqual(latest, known)) this.saveLists();
@@ -95,18 +102,20 @@ export class Attempts {
    *
    * @returns false if the collection is full
    */
-  save({ files, tooLong }: HandedIn, { who, name, points }: Person): boolean {
+  save({ files, tooLong }: HandedIn, person: Person): boolean {
+    const { who, name, points } = person;
     if (!this.#people.has(who) && this.#people.size >= MAX_PEOPLE) return false;
     const known = this.#people.get(who) ?? this.#newcomer(who, name);
+    const startedOver = this.#listStartedOver(person, digestFiles(files));
     this.#digests.delete(known.folder);
     mkdirSync(join(this.folder, known.folder), { recursive: true });
-    for (const [id, code] of Object.entries(files)) {
+    for (const [id, code] of Object.entries(omit(files, startedOver))) {
       const task = this.#room.tasks.get(id);
       if (task !== undefined) this.#write(join(known.folder, 'exercises', id, task.file), code);
     }
     this.#people.set(who, {
       ...known,
-      points: { ...known.points, ...points },
+      points: { ...known.points, ...omit(points, startedOver) },
       isDone: tooLong.length === 0,
       tooLong: tooLong.flatMap((id) => this.#room.tasks.get(id)?.file ?? []),
     });
@@ -139,6 +148,33 @@ export class Attempts {
     if (digests !== undefined) return listChanged(digests, held).length === 0;
     // An older release sends no digests, so only its points can show that the code has changed.
     return known.isDone && isDeepStrictEqual(known.points, { ...known.points, ...person.points });
+  }
+
+  /**
+   * The exercises in which somebody has gone back to the stub or the blank class since handing in other code. Neither has
+   * any of their work in it, so it mustn't replace that code or its points.
+   */
+  #listStartedOver(person: Person, present = person.report.digests ?? {}): readonly string[] {
+    const held = this.#digestsOf(person) ?? {};
+    const changed = listChanged(present, held).filter((id) => held[id] !== '');
+    return changed.filter((id) => this.#startsOf(id).includes(present[id] ?? ''));
+  }
+
+  #startsOf(id: string): readonly string[] {
+    const task = this.#room.tasks.get(id);
+    if (task !== undefined && !this.#starts.has(id)) {
+      const stub = unwrittenStub(task);
+      this.#starts.set(id, [stub, blankOf(task) ?? stub].map(digestHandedInFile));
+    }
+    return this.#starts.get(id) ?? [];
+  }
+
+  #digestsOf({ who }: Pick<Person, 'who'>): CodeDigests | undefined {
+    const known = this.#people.get(who);
+    if (known === undefined || !existsSync(join(this.folder, known.folder))) return undefined;
+    const held = this.#digests.get(known.folder) ?? this.#digestFolder(known.folder);
+    this.#digests.set(known.folder, held);
+    return known.tooLong?.length || Object.values(held).some(Boolean) ? held : undefined;
   }
 
   #digestFolder(folder: string): CodeDigests {
@@ -195,6 +231,10 @@ export class Attempts {
   #write(name: string, text: string): void {
     save(join(this.folder, name), text, 'atomic');
   }
+}
+
+function omit<T>(byId: Readonly<Record<string, T>>, ids: readonly string[]): Record<string, T> {
+  return Object.fromEntries(Object.entries(byId).filter(([id]) => !ids.includes(id)));
 }
 
 function hasNoCode({ report: { digests } }: Person): boolean {

@@ -36,7 +36,7 @@ export async function openStorage(fixture: string) {
 }
 
 /** Opens a download in an empty browser, and as `--from` and `grade` do. */
-export async function openDownload(fixture: string) {
+export async function openStoredDownload(fixture: string) {
   const bytes = readFixture(fixture);
   const drafts = openBrowser({});
   await mergeBackup(drafts, WRITTEN, (await readBackup(new File([bytes], fixture), WRITTEN))!, '');

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { EARLIER_RELEASES, OUTAGE_LINKS, PAXOS_LINK } from './earlier-releases.ts';
 import { readFixture, readTexts } from './fixtures.ts';
-import { openDownload, openStorage } from './open-browser-work.ts';
+import { openStoredDownload, openStorage } from './open-browser-work.ts';
 import {
   regradeAssignment,
   openCollection,
@@ -73,7 +73,7 @@ const OF_0_15_0: readonly Row[] = [
   ],
   [
     'the ZIP of "Download all"',
-    () => openDownload('0.15.0/my-kata.zip'),
+    () => openStoredDownload('0.15.0/my-kata.zip'),
     {
       // Its points don't say which code earned them, so the page tests that code again.
       inBrowser: [

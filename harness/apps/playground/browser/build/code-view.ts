@@ -46,7 +46,7 @@ export function showViewing({ exercise: { id, lab }, viewing }: State): void {
   if (viewing === undefined) return void fill('viewing', '');
   const [what, more, take] =
     viewing.kind === 'link'
-      ? ['This code came with the link.', 'It earns you no tick.', 'Make it mine']
+      ? ['This code came with the link.', "It doesn't count as yours.", 'Make it mine']
       : ["You're looking at a version.", `${describeVersion(viewing.version)}.`, 'Restore'];
   fill(
     'viewing',

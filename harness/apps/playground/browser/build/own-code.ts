@@ -8,7 +8,7 @@ import { exercises } from '../page-data.ts';
 import type { WorkAction } from '../site/own-work.ts';
 import { announceProgress } from '../site/progress.ts';
 import { drafts, isOwnWork } from '../work/drafts.ts';
-import { ORIGINS } from '../work/versions.ts';
+import { originBeforeOpening, ORIGINS } from '../work/versions.ts';
 import { carryWhileHere } from './carry-on-page.ts';
 import { showNote } from './code-view.ts';
 import { copyFromCourse, downloadAll, openDownload } from './downloads.ts';
@@ -17,7 +17,7 @@ import type { State, Viewing } from './state.ts';
 import { showVersions } from './versions-view.ts';
 
 /** What this file needs of Build. */
-export interface Bench {
+export interface BuildAccess {
   readonly state: State;
   /** Until an exercise is opened, `state` is only a placeholder. */
   readonly hasOpened: boolean;
@@ -30,18 +30,18 @@ export interface Bench {
 }
 
 export class OwnCode {
-  readonly #bench: Bench;
+  readonly #build: BuildAccess;
   /** The code that was replaced last, which the note's "Bring back" restores. */
   #lastReplaced = '';
   #hasAskedToPersist = false;
 
-  constructor(bench: Bench) {
-    this.#bench = bench;
+  constructor(build: BuildAccess) {
+    this.#build = build;
   }
 
   /** Saves what the visitor has typed. `before` is what the editor showed before that. */
   save(text: string, before: string): void {
-    const { exercise } = this.#bench.state;
+    const { exercise } = this.#build.state;
     element('linked').textContent = '';
     // Without a clipboard, "Share" leaves its link in the address. A reload mustn't show that older code.
     if (location.hash.includes('=')) dropLinkFromAddress(exercise);
@@ -52,21 +52,21 @@ export class OwnCode {
   }
 
   /** Opens an exercise with the visitor's present code. */
-  show(exercise = this.#bench.state.exercise): void {
-    this.#bench.open(exercise);
+  show(exercise = this.#build.state.exercise): void {
+    this.#build.open(exercise);
     if (location.hash.includes('=')) dropLinkFromAddress(exercise);
     location.hash = formatAddress(shortNameOf(exercise), 'build');
   }
 
   /** Shows the stored code, if something other than the editor has changed it. */
   followDraft(): void {
-    const { state, hasOpened } = this.#bench;
+    const { state, hasOpened } = this.#build;
     const text = drafts.textOf(state.exercise);
-    if (hasOpened && text !== state.text) this.#bench.showStored(text);
+    if (hasOpened && text !== state.text) this.#build.showStored(text);
   }
 
   async startOver(): Promise<void> {
-    const { exercise } = this.#bench.state;
+    const { exercise } = this.#build.state;
     await this.#replace(exercise, exercise.stub, ORIGINS.startOver);
   }
 
@@ -76,26 +76,31 @@ export class OwnCode {
 
   /** Opens an exercise with the visitor's earlier code in it, or says why that isn't carried. */
   async startCarried(id: string): Promise<void> {
-    const result = await carryWhileHere(id, this.#bench.state, showNote);
+    const result = await carryWhileHere(id, this.#build.state, showNote);
     if (result === undefined) return;
     const { into, text, sentence } = result;
     if (text === undefined) return showNote(sentence);
-    if (await this.#replace(into, text, ORIGINS.carry, { sentence })) this.#bench.showNextStep();
+    if (await this.#replace(into, text, ORIGINS.carry, { sentence })) this.#build.showNextStep();
   }
 
   /** A given answer changes only a line, so everything else on the screen stays as it is. */
   async takeAnswer(text: string): Promise<void> {
-    const { exercise, viewing } = this.#bench.state;
+    const { exercise, viewing } = this.#build.state;
     const options = viewing ? {} : { show: () => this.followDraft() };
     await this.#replace(exercise, text, ORIGINS.answer, options);
   }
 
   /** Makes the code that the visitor is looking at their own. */
   async takeViewed(): Promise<void> {
-    const { exercise, text, viewing } = this.#bench.state;
-    if (viewing?.kind === 'version') await this.#restore(text);
-    else if (viewing && (await this.#replace(exercise, text, ORIGINS.link)))
-      this.#bench.showRunOf(viewing.link);
+    const { exercise, text, viewing } = this.#build.state;
+    if (viewing?.kind === 'version') return this.#restore(text);
+    if (viewing === undefined || !(await this.#replace(exercise, text, ORIGINS.link))) return;
+    this.#build.showRunOf(viewing.link);
+    // Otherwise, the list would later name this code after whatever replaces it, and it would look like their own.
+    if (isOwnWork(exercise, text))
+      await drafts.versions.add(exercise.id, [
+        { text, origin: ORIGINS.fromLink, time: Date.now() },
+      ]);
   }
 
   bringBack(): Promise<void> {
@@ -103,11 +108,11 @@ export class OwnCode {
   }
 
   showVersions(): Promise<void> {
-    const { exercise } = this.#bench.state;
+    const { exercise } = this.#build.state;
     return showVersions(exercise, {
       look: (version) => {
         dropLinkFromAddress(exercise);
-        this.#bench.open(exercise, version.text, { kind: 'version', version });
+        this.#build.open(exercise, version.text, { kind: 'version', version });
       },
       restore: ({ text }) => void this.#restore(text),
     });
@@ -134,21 +139,21 @@ export class OwnCode {
         this.#reopenIfChanged();
         continue;
       }
-      const came = await fromFile(file, exercises, this.#bench.state.exercise);
+      const came = await fromFile(file, exercises, this.#build.state.exercise);
       if (typeof came === 'string') sentences.push(came);
-      else if (!(await this.#replace(came.exercise, came.code, ORIGINS.file))) return;
+      else if (!(await this.#replace(came.exercise, came.code, originBeforeOpening(file)))) return;
     }
     if (sentences.length > 0) tell(sentences.join(' '));
   }
 
   #reopenIfChanged(): void {
-    const { exercise, text, viewing } = this.#bench.state;
-    if (this.#bench.hasOpened && !viewing && text !== drafts.textOf(exercise))
-      this.#bench.open(exercise);
+    const { exercise, text, viewing } = this.#build.state;
+    if (this.#build.hasOpened && !viewing && text !== drafts.textOf(exercise))
+      this.#build.open(exercise);
   }
 
   async #restore(text: string): Promise<void> {
-    await this.#replace(this.#bench.state.exercise, text, ORIGINS.restore);
+    await this.#replace(this.#build.state.exercise, text, ORIGINS.restore);
   }
 
   /**

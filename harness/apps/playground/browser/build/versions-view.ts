@@ -1,13 +1,14 @@
 // The list of an exercise's versions, which covers the page.
+import { plural } from '../../../../engine/text/plural.ts';
 import { closest, element, fill } from '../../../../web/dom.ts';
 import { type Html, html } from '../../../../web/html.ts';
 import type { PageExercise } from '../exercise.ts';
 import { drafts } from '../work/drafts.ts';
-import type { Version } from '../work/versions.ts';
+import type { CodeVersion } from '../work/versions.ts';
 
 export interface VersionActions {
-  look(version: Version): void;
-  restore(version: Version): void;
+  look(version: CodeVersion): void;
+  restore(version: CodeVersion): void;
 }
 
 export async function showVersions(exercise: PageExercise, actions: VersionActions): Promise<void> {
@@ -38,10 +39,16 @@ export async function showVersions(exercise: PageExercise, actions: VersionActio
   if (!dialog.open) dialog.showModal();
 }
 
-function versionRow(version: Version, nth: number, present: string, hasPoints: boolean): Html {
+function versionRow(version: CodeVersion, nth: number, present: string, hasPoints: boolean): Html {
   const { text, points } = version;
   const score = points === undefined ? 'not tested' : hasPoints && `${points} of 100 points`;
-  const facts = [formatTime(version), score, text === present && 'the same as your code now'];
+  const lines = plural(text.trimEnd().split('\n').length, 'line');
+  const facts = [
+    formatTime(version),
+    lines,
+    score,
+    text === present && 'the same as your code now',
+  ];
   const button = (name: string, label: string) =>
     html`<button type="button" name="${name}" value="${nth}" aria-describedby="version-${nth}">
       ${label}
@@ -55,17 +62,17 @@ function versionRow(version: Version, nth: number, present: string, hasPoints: b
 }
 
 /** Such as `Before “Start over”, 5 Jan 2027, 14:32`. */
-export function describeVersion(version: Version): string {
+export function describeVersion(version: CodeVersion): string {
   return [version.origin, formatTime(version)].filter(Boolean).join(', ');
 }
 
-function formatTime({ time }: Version): string {
+function formatTime({ time }: CodeVersion): string {
   if (time === undefined) return '';
   return new Date(time).toLocaleString('en-GB', { dateStyle: 'medium', timeStyle: 'short' });
 }
 
 const SOME =
-  'Before anything replaces your code, it becomes a version. That includes restoring one, so you can always go back.';
+  'Your code is kept here before anything replaces it. That also happens when you restore a version, so you lose nothing by trying one.';
 const NONE =
-  'There are none yet. Before anything replaces your code, such as "Start over" or a file, it becomes a version.';
+  'There are none yet. Your code is kept here before anything replaces it, such as "Start over" or a file.';
 const UNREADABLE = "This browser won't read your versions, perhaps because its storage is off.";

@@ -20,7 +20,7 @@ export function showHome(
   const ofRoom = exercises.find(({ id }) => id === roomExercise);
   const current = ofRoom ?? open.find(hasBegun) ?? open[0];
   fill('first-steps', firstSteps(exercises, current));
-  showOwnWork(entries.some(({ id }) => hasAttempt(id)));
+  showOwnWork(entries.some(hasBegun));
   element('course').hidden = exercises.length === 0;
   const saved = kataStore.canSave() ? ', saved in this browser' : NOT_SAVED;
   fill(

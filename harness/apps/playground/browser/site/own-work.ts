@@ -6,13 +6,13 @@ import { findOtherCourses, isProjected, kataStore } from '../../../../web/storag
 /** What start.ts asks of the second script. `copy` is followed by the path of another course. */
 export type WorkAction = 'open' | 'download' | `copy ${string}`;
 
-export function showOwnWork(hasCode: boolean): void {
+export function showOwnWork(hasWork: boolean): void {
   const button = (action: WorkAction, label: string) =>
     html`<button type="button" value="${action}">${label}</button>`;
   const others = isProjected ? [] : findOtherCourses(kataStore);
   fill('own-work', [
     html`<p>
-      ${hasCode ? [MAY_CLEAR, button('download', 'Download all')] : 'Have you brought a download?'}
+      ${hasWork ? [MAY_CLEAR, button('download', 'Download all')] : 'Have you brought a download?'}
       ${button('open', 'Open')}
     </p>`,
     ...others.map(
@@ -23,4 +23,4 @@ export function showOwnWork(hasCode: boolean): void {
 }
 
 const MAY_CLEAR =
-  'A browser may clear your code, such as after a week away or when a private window closes, so a download is your backup.';
+  'A browser may clear your work, such as after a week away or when a private window closes, so a download is your backup.';

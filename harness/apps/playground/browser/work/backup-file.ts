@@ -5,7 +5,7 @@ import { savedText } from '../../../../teaching/attempt/saved-text.ts';
 import type { PageExercise } from '../exercise.ts';
 import type { EarnedScore } from '../site/points.ts';
 import type { BackedUpExercise, Backup } from './backup.ts';
-import type { Version } from './versions.ts';
+import type { CodeVersion } from './versions.ts';
 import { readZip, writeZip, type ZipFile } from './zip.ts';
 
 type FileExercise = Pick<PageExercise, 'id' | 'file' | 'outage'>;
@@ -15,7 +15,7 @@ interface Index {
     readonly id: string;
     readonly score?: EarnedScore | undefined;
     /** In the order of their files. */
-    readonly versions: readonly Omit<Version, 'text'>[];
+    readonly versions: readonly Omit<CodeVersion, 'text'>[];
   }[];
   readonly progress: Backup['progress'];
 }
@@ -24,7 +24,7 @@ const FOLDER = '.kata/browser/';
 const INDEX = `${FOLDER}index.json`;
 
 /** Where a clone has the exercise's file. */
-export function folderOf({ id, outage }: FileExercise): string {
+export function folderInClone({ id, outage }: FileExercise): string {
   return `exercises/${outage ? 'outages/' : ''}${id}`;
 }
 
@@ -39,7 +39,9 @@ export function writeBackup(
 ): Promise<Blob> {
   const answers = known.flatMap((exercise): readonly ZipFile[] => {
     const text = exercises.find(({ id }) => id === exercise.id)?.code;
-    return text === undefined ? [] : [{ name: `${folderOf(exercise)}/${exercise.file}`, text }];
+    return text === undefined
+      ? []
+      : [{ name: `${folderInClone(exercise)}/${exercise.file}`, text }];
   });
   const versionFiles = exercises.flatMap(({ id, versions }) =>
     versions.map(({ text }, nth) => ({ name: versionPath(id, nth), text })),
@@ -110,7 +112,7 @@ const EMPTY_INDEX: Index = { exercises: [], progress: {} };
 /** @throws TypeError if a list is missing */
 function isIndex(value: unknown): value is Index {
   const { exercises, progress } = value as Index;
-  const isVersion = ({ origin, time = 0, points = 0 }: Omit<Version, 'text'>) =>
+  const isVersion = ({ origin, time = 0, points = 0 }: Omit<CodeVersion, 'text'>) =>
     typeof origin === 'string' && Number.isFinite(time) && Number.isFinite(points);
   const isExercise = ({ id, score, versions }: Index['exercises'][number]) =>
     typeof id === 'string' && Number.isFinite(score?.points ?? 0) && versions.every(isVersion);

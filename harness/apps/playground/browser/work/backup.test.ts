@@ -40,7 +40,7 @@ const read = (bytes: Buffer) => readBackup(new File([new Uint8Array(bytes)], 'a.
 
 async function openElsewhere(bytes: Buffer, stored = {}): Promise<Drafts> {
   const drafts = new SimulatedBrowser(stored).openTab();
-  await mergeBackup(drafts, [clock], (await read(bytes))!, ORIGINS.file);
+  await mergeBackup(drafts, [clock], (await read(bytes))!, 'a file');
   return drafts;
 }
 

@@ -2,7 +2,7 @@
 // file takes one from the storage, and merges one into it. backup-file.ts turns it into a ZIP and back.
 import { type EarnedScore, earnedScoreOf, keepScore } from '../site/points.ts';
 import { type DraftExercise, type Drafts, isOwnWork } from './drafts.ts';
-import { ORIGINS, type Version } from './versions.ts';
+import { ORIGINS, type CodeVersion } from './versions.ts';
 
 export interface Backup {
   readonly exercises: readonly BackedUpExercise[];
@@ -15,7 +15,7 @@ export interface BackedUpExercise {
   /** Undefined if the visitor has only versions, as after starting over. */
   readonly code?: string | undefined;
   readonly score?: EarnedScore | undefined;
-  readonly versions: readonly Version[];
+  readonly versions: readonly CodeVersion[];
 }
 
 /** `lacksVersions` says that the browser refused to read them. */

@@ -55,7 +55,7 @@ class Tab {
   }
 
   async open(file: File): Promise<unknown> {
-    return mergeBackup(this.drafts, [clock], (await readBackup(file, [clock]))!, ORIGINS.file);
+    return mergeBackup(this.drafts, [clock], (await readBackup(file, [clock]))!, 'a file');
   }
 }
 

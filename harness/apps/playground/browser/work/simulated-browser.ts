@@ -2,12 +2,12 @@
 import { vi } from 'vitest';
 import { openCourseStore } from '../../../../web/storage.ts';
 import { Drafts } from './drafts.ts';
-import type { Version, VersionDatabase } from './versions.ts';
+import type { CodeVersion, VersionDatabase } from './versions.ts';
 
 export class SimulatedBrowser {
   /** Which of the two storages refuses to save anything. */
   readonly full = new Set<'drafts' | 'versions'>();
-  readonly #lists = new Map<string, readonly Version[]>();
+  readonly #lists = new Map<string, readonly CodeVersion[]>();
   readonly #database: VersionDatabase = {
     read: async (key) => this.#lists.get(key),
     change: async (key, change) => {

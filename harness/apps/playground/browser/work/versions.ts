@@ -3,7 +3,7 @@
 import { createStore, get, update } from 'idb-keyval';
 import type { PrefixedStorage } from '../../../../web/storage.ts';
 
-export interface Version {
+export interface CodeVersion {
   readonly text: string;
   /** Why it was kept, in the words that the list shows. */
   readonly origin: string;
@@ -19,7 +19,7 @@ export const ORIGINS = {
   carry: 'Before you carried code here',
   answer: 'Before you tried a given answer',
   link: 'Before you took the code of a link',
-  file: 'Before you opened a file',
+  fromLink: 'From a link',
   course: 'Before you copied from another address',
   restore: 'Before you restored a version',
   green: 'The first time that all was green',
@@ -28,7 +28,11 @@ export const ORIGINS = {
   copy: 'Set aside by an earlier release',
 } as const;
 
-type Versions = readonly Version[];
+export function originBeforeOpening({ name }: Pick<File, 'name'>): string {
+  return `Before you opened ${name}`;
+}
+
+type Versions = readonly CodeVersion[];
 
 /** Where the lists of versions are kept. A change sees the latest list, even if two tabs make one at the same time. */
 export interface VersionDatabase {
@@ -65,7 +69,7 @@ export class VersionHistory {
   /** Resolves to whether the browser has saved them. A text that's there already keeps its time and its origin. */
   add(id: string, added: Versions): Promise<boolean> {
     return this.#change(id, (versions) => {
-      const byText = new Map<string, Version>();
+      const byText = new Map<string, CodeVersion>();
       for (const version of [...versions, ...added]) {
         const first = byText.get(version.text) ?? version;
         byText.set(version.text, { ...first, points: version.points ?? first.points });
@@ -74,7 +78,7 @@ export class VersionHistory {
     });
   }
 
-  delete(id: string, { text }: Version): Promise<boolean> {
+  delete(id: string, { text }: CodeVersion): Promise<boolean> {
     return this.#change(id, (versions) => versions.filter((version) => version.text !== text));
   }
 
