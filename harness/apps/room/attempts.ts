@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { spreadsheet } from '../../engine/text/csv.ts';
 import { blankOf } from '../../workspace/exercises/blank.ts';
+import type { Exercise } from '../../workspace/exercises/catalog.ts';
 import { unwrittenStub } from '../../workspace/exercises/stub-in-git.ts';
 import { save } from '../../workspace/system/save.ts';
 import { tryToGet } from '../../workspace/system/try-to-get.ts';
@@ -33,11 +34,12 @@ export class Attempts {
   /** The digests of the files in people's folders, by folder, so that a report needn't read them all again. */
   readonly #digests = new Map<string, CodeDigests>();
   /** The digests of an exercise's stub and its blank class, by its id. */
-  readonly #starts = new Map<string, readonly string[]>();
+  readonly #starts: ReadonlyMap<string, readonly string[]>;
 
   /** If the folder has attempts from earlier, the collection goes on with those. */
   constructor(room: Room, folder: string) {
     [this.#room, this.folder] = [room, folder];
+    this.#starts = new Map([...room.tasks].map(([id, task]) => [id, digestStarts(task)]));
     const { people = [], absent = [] } = collectionIn(folder) ?? {};
     this.#people = new Map(people.map((each) => [each.who, each]));
     this.#absent = new Map(absent.flatMap((each) => (each.who ? [[each.who, each]] : [])));
@@ -157,16 +159,7 @@ export class Attempts {
   #listStartedOver(person: Person, present = person.report.digests ?? {}): readonly string[] {
     const held = this.#digestsOf(person) ?? {};
     const changed = listChanged(present, held).filter((id) => held[id] !== '');
-    return changed.filter((id) => this.#startsOf(id).includes(present[id] ?? ''));
-  }
-
-  #startsOf(id: string): readonly string[] {
-    const task = this.#room.tasks.get(id);
-    if (task !== undefined && !this.#starts.has(id)) {
-      const stub = unwrittenStub(task);
-      this.#starts.set(id, [stub, blankOf(task) ?? stub].map(digestHandedInFile));
-    }
-    return this.#starts.get(id) ?? [];
+    return changed.filter((id) => this.#starts.get(id)?.includes(present[id] ?? ''));
   }
 
   #digestsOf({ who }: Pick<Person, 'who'>): CodeDigests | undefined {
@@ -231,6 +224,11 @@ export class Attempts {
   #write(name: string, text: string): void {
     save(join(this.folder, name), text, 'atomic');
   }
+}
+
+function digestStarts(exercise: Exercise): readonly string[] {
+  const stub = unwrittenStub(exercise);
+  return [stub, blankOf(exercise) ?? stub].map(digestHandedInFile);
 }
 
 function omit<T>(byId: Readonly<Record<string, T>>, ids: readonly string[]): Record<string, T> {
