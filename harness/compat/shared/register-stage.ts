@@ -1,3 +1,0 @@
-// Keeps the old path exercises/shared/register-stage.ts working for people's own exercises.
-
-export * from './register-fixture.ts';

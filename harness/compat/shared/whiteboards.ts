@@ -1,3 +1,0 @@
-// Keeps the old path exercises/shared/whiteboards.ts working. Older releases call a formatter a "whiteboard".
-
-export * from './formatters.ts';
