@@ -1,5 +1,5 @@
-import { example, exhaustive, liveness, safety } from '#harness';
-import { faultPlans, listOfMoves, property } from '#harness';
+import { example, exhaustive, faultPlans, liveness, property, safety } from '#harness';
+import { listOfMoves } from '../shared/walk-moves.ts';
 import { always, inNetworks, play, protocolsWith, small, walk, why } from './checks/index.ts';
 import type { Action, Past } from './checks/index.ts';
 

@@ -1,13 +1,14 @@
 // The reads and writes of a run, as the clients' notes show them, and the words for them.
-import { show } from '../../harness/engine/simulator/show.ts';
-import type { Trace, TraceEvent } from '../../harness/engine/simulator/trace.ts';
 import {
   beginningIn,
   type ClientOperation,
-  type Ending,
   endingIn,
-} from '../../harness/teaching/scripted/client-notes.ts';
-import { when } from '../../harness/teaching/scripted/wording.ts';
+  show,
+  type Trace,
+  type TraceEvent,
+} from '#harness';
+import type { Ending } from '../../harness/teaching/scripted/client-notes.ts';
+import { when } from './wording.ts';
 
 /**
  * The operations of a run, in the order in which they began.

@@ -1,28 +1,24 @@
 // Checks that the history of a register is linearizable, and words the violation if it isn't.
-import type { Operation } from '../../harness/engine/linearizability/history.ts';
-import {
-  type Linearizability,
-  linearizable,
-} from '../../harness/engine/linearizability/linearizability.ts';
-import { register } from '../../harness/engine/linearizability/models.ts';
-import {
-  type ClientEvent,
-  operationsOf,
-  unfold,
-} from '../../harness/engine/linearizability/unfolding.ts';
-import { violates } from '../../harness/engine/checks/verdict.ts';
-import type { ProcessId } from '../../harness/engine/simulator/process.ts';
-import { show } from '../../harness/engine/simulator/show.ts';
-import type { Trace } from '../../harness/engine/simulator/trace.ts';
-import type { Happened } from '../../harness/teaching/scripted/invariants.ts';
 import {
   beginningIn,
+  type ClientEvent,
   type ClientOperation,
   endingIn,
-} from '../../harness/teaching/scripted/client-notes.ts';
+  type Happened,
+  linearizable,
+  list,
+  type Operation,
+  operationsOf,
+  type ProcessId,
+  register,
+  show,
+  type Trace,
+  unfold,
+  violates,
+} from '#harness';
+import type { Linearizability } from '../../harness/engine/linearizability/linearizability.ts';
 import { operations } from './client-operations.ts';
 import { isAbove, nameOf, type Versioned, withVersion } from './versions.ts';
-import { list } from '../../harness/engine/text/list.ts';
 
 /** Judges the history of a register. Returns the answer of `linearizable`, or else true or a sentence. */
 export type HistoryInvariant = (

@@ -1,12 +1,6 @@
 // What the formatters of several exercises need to describe any process: its fields, its disk and its notes.
-import type {
-  Formatter,
-  ProcessView,
-  Seen,
-  Token,
-} from '../../harness/engine/counterexample/formatter.ts';
-import { NETWORK, type Trace, type TraceEvent } from '../../harness/engine/simulator/trace.ts';
-import { diskAt } from '../../harness/teaching/scripted/invariants.ts';
+import { diskAt, type Formatter, NETWORK, type Trace, type TraceEvent } from '#harness';
+import type { ProcessView, Seen, Token } from '../../harness/engine/counterexample/formatter.ts';
 
 export type { ProcessView, Seen, Token };
 

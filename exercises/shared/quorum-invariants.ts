@@ -1,5 +1,5 @@
 // The monitor of quorum clients. Its invariants and its state are in quorum/.
-import { Invariants } from '../../harness/teaching/scripted/invariants.ts';
+import { Invariants } from '#harness';
 import { asks, once } from './quorum/operations.ts';
 import {
   actionsIn,
@@ -12,11 +12,10 @@ import type { QuorumOf } from './quorum/quorum.ts';
 import { compares, fresh, newest, waits } from './quorum/reads.ts';
 import { pending, reaches, versions } from './quorum/writes.ts';
 
-export { checkEnds } from './quorum/operations.ts';
 export { checkOutcomes, type OperationOutcome } from './quorum/outcomes.ts';
 export type { Copy, QuorumAction, QuorumPast } from './quorum/past.ts';
 export { majorityOf, type Quorum } from './quorum/quorum.ts';
-export { readEndedBy, staleRead } from './quorum/reads.ts';
+export { readEndedBy } from './quorum/reads.ts';
 export { tooFew } from './quorum/wording.ts';
 
 export type QuorumInvariant =

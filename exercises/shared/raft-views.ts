@@ -67,8 +67,6 @@ export function raftVoter(seen: Seen<unknown>): ProcessView | undefined {
   return role && { ...role, also, has: votedFor ? [...votes, { place, value: votedFor }] : votes };
 }
 
-export const VOTES = 'its vote in each term';
-
 /** A Raft server with its vote of the current term: `voted for s1`. */
 export function raftCurrentVote(seen: Seen<unknown>): ProcessView | undefined {
   const voter = raftVoter(seen);
@@ -95,5 +93,3 @@ export function raftLog<Entry extends { readonly term: number }>(
     return { place: i + 1, value: valueOf(entry), small: entry.term, isSure: i < commitIndex };
   });
 }
-
-export const ENTRIES = 'entries, with their terms. ✓ committed';

@@ -1,5 +1,5 @@
 // Describes a replica of a register for a formatter: its values, and their versions.
-import { show } from '../../harness/engine/simulator/show.ts';
+import { show } from '#harness';
 import { isOnDisk, type ProcessView, type Seen } from './process-views.ts';
 import { nameOf, type Version } from './versions.ts';
 

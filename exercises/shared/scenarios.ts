@@ -1,9 +1,6 @@
 // The words with which people write a scenario of their own for a project. Each project's checks/scenario.ts adds its
 // requests, and its lesson lists all words.
-import { acrossGroups } from '../../harness/engine/faults/plan.ts';
-import { RuleBroken } from '../../harness/engine/simulator/rule-broken.ts';
-import type { Simulation } from '../../harness/engine/simulator/simulation.ts';
-import { refusePromise } from '../../harness/engine/faulty-checks/results.ts';
+import { refusePromise, RuleBroken, type Simulation } from '#harness';
 
 export interface FaultWords {
   /** Stops these servers, which lose all that they haven't flushed. */
@@ -47,7 +44,10 @@ export function makeFaultWords(
       checkServers(ids, servers);
       heal();
       const others = servers.filter((id) => !ids.includes(id));
-      cut = [acrossGroups([ids, others]), `partition ${ids.join(' ')} | ${others.join(' ')}`];
+      cut = [
+        [...linksFrom(ids, others), ...linksFrom(others, ids)],
+        `partition ${ids.join(' ')} | ${others.join(' ')}`,
+      ];
       world.cut(...cut);
     },
     wait(ms) {
@@ -77,4 +77,8 @@ export function checkServers(named: readonly string[], servers: readonly string[
 /** Ends a scenario with an error that blames the scenario, and not the design. */
 export function refuseScenario(complaint: string): never {
   throw new RuleBroken(`Your scenario ${complaint}.`, 'nowhere');
+}
+
+function linksFrom(senders: readonly string[], receivers: readonly string[]) {
+  return senders.flatMap((from) => receivers.map((to) => [from, to] as const));
 }

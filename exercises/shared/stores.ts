@@ -1,6 +1,6 @@
 // What the two stores of projects 22 and 25 have in common: how their clients retry, how long those wait, how a long
 // time passes, how a scenario is played, and how a scorecard measures a design.
-import type { Simulation } from '../../harness/engine/simulator/simulation.ts';
+import type { Simulation } from '#harness';
 import { type FaultWords, makeFaultWords, runScript } from './scenarios.ts';
 
 /** Without faults, some open request has to succeed within this time. */

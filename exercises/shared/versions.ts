@@ -1,6 +1,5 @@
 // The versions of a replicated register. The checks compare them here, and never with the attempt's code.
-import type { ProcessId } from '../../harness/engine/simulator/process.ts';
-import { show } from '../../harness/engine/simulator/show.ts';
+import { type ProcessId, show } from '#harness';
 
 /** The write that a value comes from: a counter, and the name of the writer. */
 export interface Version {

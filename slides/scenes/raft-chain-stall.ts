@@ -1,4 +1,3 @@
-import { scenarios } from '../../harness/engine/faults/scenarios.ts';
 import { simulate } from '../../harness/engine/faults/simulate.ts';
 import { fits } from '../../harness/engine/simulator/message-pattern.ts';
 import type { TraceEvent } from '../../harness/engine/simulator/trace.ts';
@@ -19,7 +18,7 @@ export const raftChainStall: Scene<Code> = {
   code: solution,
   latencyMs: 10,
   untilMs: 3000,
-  faults: scenarios.chain(servers, cutAtMs),
+  faults: [{ kind: 'partition', groups: [['s1'], ['s3']], atMs: cutAtMs }],
   fields: ['state', 'currentTerm', 'votedFor'],
   hidden: ['AppendEntriesReply'],
   start: chainWith({ stickiness: false, preVote: false, checkQuorum: false }),

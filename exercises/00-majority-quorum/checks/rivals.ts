@@ -6,8 +6,8 @@ import {
   type Trace,
   type TraceEvent,
   violated,
-  when,
 } from '#harness';
+import { when } from '../../shared/wording.ts';
 import { Coordinator } from '../majority-quorum.ts';
 import { askingCall, Replica } from './cluster.ts';
 import { outcomeIn, stepsOf } from './state.ts';

@@ -2,13 +2,13 @@
 import {
   cover,
   type FaultPlan,
-  HappensBefore,
   percentsOf,
   simulate,
   type Situations,
   type Trace,
   type TraceEvent,
 } from '#harness';
+import { HappensBefore } from './happens-before.ts';
 import { cities, City, ForeignCity } from './cluster.ts';
 
 /** A city writes a letter `to` another one. If `to` is the city itself, it works instead. */

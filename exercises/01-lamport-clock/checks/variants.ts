@@ -1,5 +1,6 @@
 // The variants in which each example is played: with new clocks, and with clocks that have ticked before.
-import { type Row, rowOf, type Schedule } from '#harness';
+import type { Row, Schedule } from '#harness';
+import { rowOf } from '../../shared/rows.ts';
 
 export function variants({ columns, rows }: Schedule): readonly (readonly Row[])[] {
   const beginnings = [

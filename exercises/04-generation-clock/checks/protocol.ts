@@ -1,5 +1,6 @@
 // Puts the cluster, the invariants and the verbs together: a protocol for whole clusters, and one for each side alone.
-import { optional, Protocol, rowOf, type Schedule } from '#harness';
+import { optional, Protocol, type Schedule } from '#harness';
+import { rowOf } from '../../shared/rows.ts';
 import { cluster, messages, replicas, withRivals } from './cluster.ts';
 import { ofCoordinators, ofReplicas, oneLeader } from './invariants.ts';
 import {

@@ -3,15 +3,18 @@
 import {
   anyCrash,
   anyRow,
+  type AnyRow,
   checkSmallest,
+  type Crash,
   crashRow,
-  LARGE,
+  type Draw,
+  type ProcessId,
   Protocol,
   row,
-  times,
   walks,
 } from '#harness';
-import type { AnyRow, Crash, Draw, ProcessId } from '#harness';
+import { LARGE } from '../../shared/variants.ts';
+import { times } from '../../shared/rows.ts';
 import type { Message } from '../generation-clock.ts';
 import { coordinators, replicas } from './cluster.ts';
 import { type State } from './state.ts';

@@ -8,13 +8,13 @@ import {
   fails,
   impossible,
   LEAP_MS,
-  RESTART,
+  type PlayedRow,
+  type ProcessId,
   says,
   show,
-  tells,
   verbsFor,
 } from '#harness';
-import type { PlayedRow, ProcessId } from '#harness';
+import { tells } from '../../shared/deliveries.ts';
 import type { Message } from '../generation-clock.ts';
 import { calls, labels } from './cluster.ts';
 import { answersTo, rejectsHeardBy, highestReportedIn, isMajority, promisesFor } from './state.ts';
@@ -117,7 +117,7 @@ export const verbs = [
 
   // The process crashes after its next write or send, and its disk keeps everything.
   verb('{who} will crash', (run, { who }) =>
-    crashes(run, who, { ...RESTART, after: 1, loss: 'nothing' }),
+    crashes(run, who, { does: 'crashes', after: 1, loss: 'nothing' }),
   ),
 
   verb('{who} crashes in run()', (run, { who }) =>

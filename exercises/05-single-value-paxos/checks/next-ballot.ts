@@ -1,6 +1,7 @@
 // Gets a proposer to begin its next ballot. Most do that when their timer runs out. But a proposer may also keep repeating
 // its request until an acceptor rejects it, so such a one gets a rival.
-import { deliverEach, type ProcessId, roundTrip, same, says, talk } from '#harness';
+import { type ProcessId, same, says, talk } from '#harness';
+import { deliverEach, roundTrip } from '../../shared/deliveries.ts';
 import { type Ballot, lowest, nextBallot } from '../single-value-paxos.ts';
 import { isLowestBallot, PATIENCE_MS, RIVAL } from './cluster.ts';
 import { isAbove, learnedNoteOf, type PaxosHistory, type PaxosRun } from './state.ts';

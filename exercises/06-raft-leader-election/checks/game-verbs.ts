@@ -1,5 +1,6 @@
 // The verbs of `npm run catch 06`: those of the examples, the row `timers`, and reasons why a player's row can't happen.
-import { ANY, impossible, isRunning, type ProcessId, type Verb, verbsFor } from '#harness';
+import { ANY, impossible, type ProcessId, type Verb, verbsFor } from '#harness';
+import { isRunning } from '../../shared/timers.ts';
 import { leaderOf } from '../../shared/election-invariants.ts';
 import { isElectionTimer, POSTPONED_MS } from '../../shared/election/protocol.ts';
 import { monitorOf } from '../../shared/election/tables.ts';

@@ -1,5 +1,6 @@
 // Plays what the test file's properties generate, and counts whether the runs reach the situations that matter.
-import { cover, type FaultPlan, percentsOf, type Situations, type Trace, walk } from '#harness';
+import { cover, type FaultPlan, percentsOf, type Situations, type Trace } from '#harness';
+import { walk } from '../../shared/walk-moves.ts';
 import { isCampaign } from '../../shared/election-invariants.ts';
 import { serverActionsIn } from '../../shared/election/actions.ts';
 import {

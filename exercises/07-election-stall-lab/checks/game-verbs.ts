@@ -2,16 +2,8 @@
 // back within their row, and the sender's own cell predicts what comes of them.
 // A verb's `own` lists what the sender's cell may say, and `cells` what the others' may. `impossible` refuses a row that
 // can't happen, and `fails` reports a prediction that didn't come true.
-import {
-  ANY,
-  fails,
-  impossible,
-  isRunning,
-  list,
-  type PlayedRow,
-  type ProcessId,
-  verbsFor,
-} from '#harness';
+import { ANY, fails, impossible, list, type PlayedRow, type ProcessId, verbsFor } from '#harness';
+import { isRunning } from '../../shared/timers.ts';
 import {
   deliverLatest,
   ELECTION_VERBS,

@@ -1,5 +1,6 @@
 // The lab in which people cut the links between five Raft servers, and try the remedies.
-import { type InteractiveLab, type LabTable, quantile } from '#harness';
+import type { InteractiveLab, LabTable } from '#harness';
+import { quantile } from '../../shared/quantile.ts';
 import type { Attempt } from './measured-run.ts';
 import { collectFacts, HEALTHY_PERCENT, type StallFacts, summarize } from './lab/facts.ts';
 import { drawRun } from './lab/picture.ts';

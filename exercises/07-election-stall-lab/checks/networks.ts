@@ -1,5 +1,6 @@
 // The broken networks in which the tests run a cluster for a minute.
-import { type FaultPlan, type ProcessId, scenarios } from '#harness';
+import type { FaultPlan, ProcessId } from '#harness';
+import { scenarios } from './partitions.ts';
 
 /** The time at which the network breaks. */
 export const cutAtMs = 1000;

@@ -1,7 +1,8 @@
 // Random walks of one server. Stub peers play the rest of its cluster, and a monitor judges each step. A walk only has
 // moves that the exercise's steps up to its guarantee can handle.
 // The stub peers are called rivals. A seat says which server is under test, with the cluster's logs and first term.
-import { type Draw, walksOfMoves } from '#harness';
+import type { Draw } from '#harness';
+import { walksOfMoves } from '../../shared/walk-moves.ts';
 import { ELECTION_OBLIGATIONS, type MonitorSetting } from '../../shared/election/monitor.ts';
 import { anySeat, firstSeatOf, walkInPhases } from '../../shared/election/walks.ts';
 import { allRemedies, type Settings } from '../election-stall-lab.ts';

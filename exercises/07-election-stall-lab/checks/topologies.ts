@@ -1,5 +1,6 @@
 // Checks that a cluster with all remedies keeps a leader in partly connected networks.
-import { stuck, type Trace, unexpected, when } from '#harness';
+import { stuck, type Trace, unexpected } from '#harness';
+import { when } from '../../shared/wording.ts';
 import { allRemedies, type Message, RaftServer } from '../election-stall-lab.ts';
 import { measuredMs, run } from './measured-run.ts';
 import { cutAtMs, topologies, type Topology } from './networks.ts';

@@ -1,7 +1,8 @@
 // What the rows of the examples mean. A server only times out, and a message only arrives, when a row says so. The
 // monitors judge whether a server runs, leads or steps down, so such a row only has to bring the situation about.
 // A row's `answers` are its cells, by server. A message that's held stays in the network until a later row delivers it.
-import { ANY, type PlayedRow, type ProcessId, tells, verbsFor } from '#harness';
+import { ANY, type PlayedRow, type ProcessId, verbsFor } from '#harness';
+import { tells } from '../../shared/deliveries.ts';
 import { MAX_DELAY_MS } from '../../shared/election/protocol.ts';
 import {
   deliverLatest,

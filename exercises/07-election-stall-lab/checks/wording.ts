@@ -1,5 +1,6 @@
 // The facts that a sentence adds when a row of a table didn't come out as drawn.
-import { list, newsFor, type ProcessId } from '#harness';
+import { list, type ProcessId } from '#harness';
+import { newsFor } from '../../shared/wording.ts';
 import type { ElectionPost } from '../../shared/election/protocol.ts';
 import { monitorOf, sentByServer } from '../../shared/election/tables.ts';
 import type { RaftRun } from './cluster.ts';

@@ -8,9 +8,9 @@ import {
   simulate,
   type Simulation,
   unexpected,
-  when,
   waitUntil,
 } from '#harness';
+import { when } from '../../shared/wording.ts';
 import { lastOf } from '../../shared/client-operations.ts';
 import { type Mode, operationTimeoutMs, type Value } from '../cap-lab.ts';
 import { type AnyProcess, cluster, request } from './cluster.ts';

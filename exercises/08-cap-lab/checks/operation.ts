@@ -1,5 +1,6 @@
 // The rows in which a client asks a node to read or write, such as `n1 writes new by quorum`. Examples and the game have both.
-import { hangs, type PlayedRow, type ProcessId, verbsFor, type Variant, type Run } from '#harness';
+import { hangs, type PlayedRow, type ProcessId, type Run, verbsFor } from '#harness';
+import type { Variant } from '../../shared/variants.ts';
 import { lastOf } from '../../shared/client-operations.ts';
 import { type Message, type Mode, operationTimeoutMs } from '../cap-lab.ts';
 import { type NodeOperation, request } from './cluster.ts';

@@ -1,5 +1,7 @@
 // How this exercise's tables are played. Each mode promises something else, so the verbs judge a row, and no invariant does.
-import { Protocol, type Row, rowOf, StubPeer, VARIANTS, type Verb } from '#harness';
+import { Protocol, type Row, StubPeer, type Verb } from '#harness';
+import { rowOf } from '../../shared/rows.ts';
+import { VARIANTS } from '../../shared/variants.ts';
 import { cluster, messages, NODES } from './cluster.ts';
 import { gameContext, gameVerbs } from './game-verbs.ts';
 import { exampleContext, exampleVerbs } from './verbs.ts';

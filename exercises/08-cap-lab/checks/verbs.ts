@@ -1,5 +1,7 @@
 // What the rows of an example mean. Only the nodes that a row has a cell for take part in it.
-import { tells, valuesFor, verbsFor, restarts, type Variant, VARIANTS, type Run } from '#harness';
+import { restarts, type Run, verbsFor } from '#harness';
+import { tells } from '../../shared/deliveries.ts';
+import { valuesFor, type Variant, VARIANTS } from '../../shared/variants.ts';
 import type { Message } from '../cap-lab.ts';
 import { expectOutcome } from './expectations.ts';
 import { operationVerbs, playOperation } from './operation.ts';

@@ -1,5 +1,6 @@
 // The sentences for the test file's assertions, each with the events that show it, and parts of other sentences.
-import { type ClientOperation, list, type TraceEvent, when } from '#harness';
+import { type ClientOperation, list, type TraceEvent } from '#harness';
+import { when } from '../../shared/wording.ts';
 import { did } from '../../shared/client-operations.ts';
 import { operationTimeoutMs } from '../cap-lab.ts';
 import { isLocal, type NodeOperation } from './cluster.ts';

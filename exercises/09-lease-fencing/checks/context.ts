@@ -1,5 +1,6 @@
 // What a table about workers keeps from row to row: who has work, and which faults are in effect.
-import { isRunning, type ProcessId, type Run } from '#harness';
+import type { ProcessId, Run } from '#harness';
+import { isRunning } from '../../shared/timers.ts';
 import type { Message } from '../lease-fencing.ts';
 import { Limits } from './limits.ts';
 import { type Past, tokenIn } from './state.ts';

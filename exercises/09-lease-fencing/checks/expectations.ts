@@ -1,6 +1,7 @@
 // How a row about workers ends: a worker that can take the lease has to get it in time, and the cells have to be true.
 // The state has the last write to the lock under `lock`, and the last one that made anna its holder under `anna's`.
-import { ANY, fails, hangs, type PlayedRow, type ProcessId, unexpected, when } from '#harness';
+import { ANY, fails, hangs, type PlayedRow, type ProcessId, unexpected } from '#harness';
+import { when } from '../../shared/wording.ts';
 import { leaseMs, type Message } from '../lease-fencing.ts';
 import { WORKERS } from './cluster.ts';
 import { isAtWork, lastLease, type LeaseRun } from './context.ts';

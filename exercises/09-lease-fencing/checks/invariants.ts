@@ -1,7 +1,8 @@
 // Safety. Each invariant gets a fact, and returns a sentence if it objects.
 // The state has the last write to the `lock`, the last one that made anna its holder (`anna's`), and the highest tokens
 // that the ledger was `shown` and has `served`. A write's `worker` is the holder, which is empty for a free lock.
-import { declareRules, type Trace, type TraceEvent, violates, when } from '#harness';
+import { declareRules, type Trace, type TraceEvent, violates } from '#harness';
+import { when } from '../../shared/wording.ts';
 import { leaseMs } from '../lease-fencing.ts';
 import { type LeaseRule, ledgerActionIn, lockWriteIn, tokenIn } from './state.ts';
 import { staleWrite, watchedHint } from './wording.ts';

@@ -1,6 +1,6 @@
 // Three rules of the lesson only keep the work moving, and a worker that breaks one is slow but safe. So a broken limit
 // only counts in the guarantees that judge it, and grading.ts says which those are.
-import { declareRules, isJudgedByDefault } from '#harness';
+import { declareRules, isJudged } from '#harness';
 import { leaseMs } from '../lease-fencing.ts';
 
 export const LIMITS = ['takesFreeLease', 'takesOver', 'givesUp'] as const;
@@ -25,7 +25,7 @@ export class Limits {
   /** Only call this once the limit is broken. */
   counts(limit: Limit): boolean {
     if (!this.#answers.has(limit))
-      this.#answers.set(limit, this.#judges?.includes(limit) ?? isJudgedByDefault(limit));
+      this.#answers.set(limit, this.#judges?.includes(limit) ?? isJudged(limit));
     return this.#answers.get(limit)!;
   }
 

@@ -6,12 +6,12 @@ import {
   type Crash,
   crashRow,
   type Draw,
-  LARGE,
   type ProcessId,
   row,
-  shuffled,
   walks,
 } from '#harness';
+import { LARGE } from '../../shared/variants.ts';
+import { shuffled } from '../../shared/walk-moves.ts';
 import { LOSSES, WORKERS } from './cluster.ts';
 import type { LeaseProtocol } from './state.ts';
 

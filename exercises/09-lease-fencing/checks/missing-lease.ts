@@ -1,6 +1,8 @@
 // Ends a check in which a worker didn't get the lease in time, and works out from the trace which worker is to blame.
 // `lock` is the last write to the lock. Its `worker` is the holder, which is empty if the lease is free.
-import { hangs, isRunning, type ProcessId, type TraceEvent, when } from '#harness';
+import { hangs, type ProcessId, type TraceEvent } from '#harness';
+import { isRunning } from '../../shared/timers.ts';
+import { when } from '../../shared/wording.ts';
 import { answerMs, leaseMs, type Message } from '../lease-fencing.ts';
 import type { World } from './cluster.ts';
 import type { Past } from './state.ts';

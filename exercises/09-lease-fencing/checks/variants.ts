@@ -1,5 +1,6 @@
 // The variants in which each example is played. Its cells have to be true in all of them.
-import { type Row, rowOf, type Schedule } from '#harness';
+import type { Row, Schedule } from '#harness';
+import { rowOf } from '../../shared/rows.ts';
 
 export const FAST_NETWORK = 'the network is fast';
 

@@ -1,6 +1,7 @@
 // The sentences about a write to the lock that broke an invariant. They search the trace for the likely cause.
 // The lock is the object in the store that has the lease: its holder and its fencing token. `when` gives ` at 20 ms`.
-import { type ProcessId, type Trace, type TraceEvent, when } from '#harness';
+import type { ProcessId, Trace, TraceEvent } from '#harness';
+import { when } from '../../shared/wording.ts';
 import { answerMs, leaseMs, type Message } from '../lease-fencing.ts';
 import type { Action, LeaseRule, Past } from './state.ts';
 

@@ -1,5 +1,5 @@
 // The processes of the tests: the store `db` and its two clients. And the ways in which a crash can hit the store's disk.
-import { type DiskLoss, type Protocol, type Run, StubPeer, type TraceEvent } from '#harness';
+import { type Crash, type Protocol, type Run, StubPeer, type TraceEvent } from '#harness';
 import { POSTPONED_MS } from '../../shared/election/protocol.ts';
 import { type Message, Store } from '../write-ahead-log.ts';
 import type { Past } from './state.ts';
@@ -22,6 +22,7 @@ export const messages: readonly Message[] = [
 /**
  * What a crash does to unflushed data. 'zeros' is like 'garbage', and 'hole of zeros' like 'hole', with \0 as the noise.
  */
+export type DiskLoss = Crash['loss'];
 export type Loss = DiskLoss | 'zeros' | 'hole of zeros';
 
 /** The losses after which the store has to start again. */

@@ -1,7 +1,8 @@
 // What the rows of the game mean. A right store may keep more unflushed entries than the solution does. So the verbs keep
 // a model of the solution's log. If a prediction agrees with that model, only the invariants judge the store.
-import { ANY, type DiskLoss, fails, impossible, isRunning, verbsFor } from '#harness';
-import { type LogRun, planLoss } from './cluster.ts';
+import { ANY, fails, impossible, verbsFor } from '#harness';
+import { isRunning } from '../../shared/timers.ts';
+import { type DiskLoss, type LogRun, planLoss } from './cluster.ts';
 import { damageCharacter, fileOf } from './disk-faults.ts';
 import { VALUES } from './game.ts';
 import { ask, crashAndRecover, send, waitForFlush } from './operations.ts';

@@ -1,7 +1,7 @@
 // What clients may be told, what the store has to recover, and when it may stop.
 // `past.log` has the entries that the log should have, such as `a=blue`. An entry's `told` is the action by which a
 // client first heard of it, or its recovery. From then on, the entry counts.
-import { when } from '#harness';
+import { when } from '../../shared/wording.ts';
 import { Log } from '../write-ahead-log.ts';
 import { type Action, actionIn } from './actions.ts';
 import { indexOf, isSame, keyOf, type LogRule, type Past } from './state.ts';

@@ -1,7 +1,8 @@
 // Sweeps: each plays a short schedule once for every odd value, every tear or every damaged character. The rows have
 // no cells, so the invariants judge them. A first run often finds out what the attempt's file looks like.
 // An entry is `a=blue`, and its record is what the attempt writes to the file for it. ▒ and \0 are a crash's noise.
-import { crashesInRareSteps, crashRow, LARGE, row } from '#harness';
+import { crashesInRareSteps, crashRow, row } from '#harness';
+import { LARGE } from '../../shared/variants.ts';
 import { cluster, HOLES, type LogProtocol } from './cluster.ts';
 import { fileOf, tearableLength } from './disk-faults.ts';
 import { LINE_BREAKS, long, LONGEST_COPY, ODD_VALUES } from './values.ts';

@@ -1,7 +1,8 @@
 // The sentences that tell an attendee how their log broke an invariant, each with the earlier actions that show it.
 // `past.log` has the entries that the log should have. The first `written` of them are in the file, and the first `safe`
 // are flushed. An entry counts once a client was `told` of it. A hole is a crash's noise before a whole record.
-import { diskAt, list, type Trace, type TraceEvent, when } from '#harness';
+import { diskAt, list, type Trace, type TraceEvent } from '#harness';
+import { when } from '../../shared/wording.ts';
 import { type Action, DAMAGE } from './actions.ts';
 import { type Entry, indexOf, isSame, keyOf, type LogRule, type Past } from './state.ts';
 import { abridged, named } from './visible.ts';

@@ -1,15 +1,7 @@
 // Random walks of Raft servers with real timers. The moves are the partitions and restarts that students of MIT 6.5840
 // know from their third lab. Writes have to succeed in between, and in the end all servers have to agree.
-import {
-  type Draw,
-  hangs,
-  type ProcessId,
-  StubPeer,
-  says,
-  simulate,
-  waitUntil,
-  walksOfMoves,
-} from '#harness';
+import { type Draw, hangs, type ProcessId, says, simulate, StubPeer, waitUntil } from '#harness';
+import { walksOfMoves } from '../../shared/walk-moves.ts';
 import { lastLeaderIn } from '../../shared/raft-log/elections.ts';
 import { linksBetween } from '../../shared/raft-log/links.ts';
 import type { Message, RaftServer, WriteReply } from '../replicated-log.ts';

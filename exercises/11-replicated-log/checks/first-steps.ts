@@ -1,5 +1,6 @@
 // Rows that judge a leader by what it sends and saves, so that steps 1 and 2 get a verdict before any follower can answer.
-import { deliverEach, fails, isWritten, type ProcessId, unexpected } from '#harness';
+import { fails, isWritten, type ProcessId, unexpected } from '#harness';
+import { deliverEach } from '../../shared/deliveries.ts';
 import { awaitHeartbeat, catchUp, logInMemory, others, requireLeader } from './exchange.ts';
 import { expectWrites } from './expectations.ts';
 import { type RaftRun, withoutNoOps } from './state.ts';

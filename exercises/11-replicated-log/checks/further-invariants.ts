@@ -2,7 +2,7 @@
 // function gets what a server does now, the history before that, and the state after it. For a violation, it returns a
 // sentence, and the earlier facts that show it. In a fact, `by` is the process that acts and `peer` the other end of its
 // message. `got X` is the arrival of an X. state.ts describes the state.
-import { when } from '#harness';
+import { when } from '../../shared/wording.ts';
 import { findDoubleVote, voteOf } from '../../shared/election-invariants.ts';
 import { voteIn } from '../../shared/election/facts.ts';
 import {

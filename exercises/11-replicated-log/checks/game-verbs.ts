@@ -1,6 +1,7 @@
 // The two rows that only the game has (`npm run catch 11`). Each is one heartbeat, so that players see followers learn of
 // a commit later. A cell predicts how many entries its server has applied afterwards, or that it refuses the leader.
-import { deliverEach, type PlayedRow, type ProcessId, type Sent, violated } from '#harness';
+import { type PlayedRow, type ProcessId, violated } from '#harness';
+import { deliverEach, type Sent } from '../../shared/deliveries.ts';
 import { deviatesFromTables } from './deviations.ts';
 import { awaitHeartbeat, catchUp, knowsLaterTerm, reached, requireLeader } from './exchange.ts';
 import { expectLog, expectPrediction, expectWrites } from './expectations.ts';

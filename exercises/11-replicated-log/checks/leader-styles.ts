@@ -1,6 +1,7 @@
 // A follower has to cope with any right leader, not only with its own code. These subclasses of the attendee's server
 // change how it sends entries while it leads, in ways that Raft allows.
-import { type ProcessId, times } from '#harness';
+import type { ProcessId } from '#harness';
+import { times } from '../../shared/rows.ts';
 import type { AppendEntries, Message } from '../replicated-log.ts';
 import { IndexCheckingServer } from './index-checks.ts';
 

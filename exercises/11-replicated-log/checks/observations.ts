@@ -1,5 +1,6 @@
 // What the test file's invariants get to see, and how they become the rules of a `Protocol`.
-import { type ProcessId, when } from '#harness';
+import type { ProcessId } from '#harness';
+import { when } from '../../shared/wording.ts';
 import type { Entry } from '../replicated-log.ts';
 import {
   firstRemoved,

@@ -1,15 +1,7 @@
 // What `s1 replicates until …` does: a leader sends its log with each heartbeat, until a goal is reached. Right
 // leaders differ in how many heartbeats they need, so the test only fails if the goal is still missed after many.
-import {
-  breaksRule,
-  declareRules,
-  deliverEach,
-  impossible,
-  list,
-  type PlayedRow,
-  type Sent,
-  stuck,
-} from '#harness';
+import { breaksRule, declareRules, impossible, list, type PlayedRow, stuck } from '#harness';
+import { deliverEach, type Sent } from '../../shared/deliveries.ts';
 import { patienceMs } from '../replicated-log.ts';
 import {
   awaitHeartbeat,

@@ -2,7 +2,10 @@
 // change often, and reach few followers, so that logs diverge. A log like `1a 2b` has the command a from term 1, and b
 // from term 2. In a row, `leader` and `oldest-leader` stand for the server with the latest and the earliest term among
 // those that believe they lead. `draw.chance(n)` is true once in n times.
-import { type AnyRow, anyRow, type Draw, drawFor, LARGE, row, shuffled, times } from '#harness';
+import { anyRow, type AnyRow, type Draw, drawFor, row } from '#harness';
+import { LARGE } from '../../shared/variants.ts';
+import { shuffled } from '../../shared/walk-moves.ts';
+import { times } from '../../shared/rows.ts';
 import { electionTimeoutMs, heartbeatMs } from '../replicated-log.ts';
 import { clients, servers } from './cluster.ts';
 

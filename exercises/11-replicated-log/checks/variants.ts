@@ -2,7 +2,8 @@
 // roles, larger numbers, odd commands and another style of leader, and has to come out the same. A row's `deed` is its
 // text, and `answers` are its cells. A log like `1a 2b` has the command a from term 1, and b from term 2. A row like `y
 // is 0` puts another command behind a letter.
-import { backwards, restartingTwice, rotated, type Row, rowOf, type Schedule } from '#harness';
+import { backwards, type Row, type Schedule } from '#harness';
+import { restartingTwice, rotated, rowOf } from '../../shared/rows.ts';
 
 export function variants(schedule: Schedule): (readonly Row[])[] {
   const { columns, rows } = schedule;

@@ -1,6 +1,7 @@
 // The sentences for a request that didn't count exactly once. The hints search the run for the likely cause. An `Action`
 // says that the server `by` handled the log's `n`th entry: a request to add the amount `command`.
-import { diskAt, show, type Trace, when } from '#harness';
+import { diskAt, show, type Trace } from '#harness';
+import { when } from '../../shared/wording.ts';
 import { sessionMs } from '../idempotent-receiver.ts';
 import { BURST, isLate, isSame, isNewSecond, type Saved } from './server.ts';
 import { type AccountRule, balanceBefore, type Action, type Past } from './state.ts';

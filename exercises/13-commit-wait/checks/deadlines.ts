@@ -1,7 +1,9 @@
 // Progress: each request gets its reply in time. If one doesn't, the sentence hints at why.
 // A request's `asked` and `replied` are events, whose `at` is the true time. Only a read has an `at` of its own: the time
 // that it asks about. `owes` and `neverReplied` end the check.
-import { declareRules, isRunning, neverReplied, owes, same, when } from '#harness';
+import { declareRules, neverReplied, owes, same } from '#harness';
+import { isRunning } from '../../shared/timers.ts';
+import { when } from '../../shared/wording.ts';
 import {
   isBefore,
   type Read,

@@ -1,5 +1,5 @@
 // How the generated runs of the guarantee 'in-time' end: with traffic that tempts a store to keep a client waiting.
-import { LARGE } from '#harness';
+import { LARGE } from '../../shared/variants.ts';
 import { IDLE_MS, sendCrowd } from './long-run.ts';
 import { expectReplies, idle, read, reread, wait, write, writeBurst } from './moves.ts';
 import { type StoreRun, unanswered } from './state.ts';

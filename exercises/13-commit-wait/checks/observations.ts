@@ -2,7 +2,8 @@
 // A rule gets a fact and the state with that fact, and returns a sentence if it objects. Facts after a sentence get marked.
 // A fact is one event, such as a reply that the store `by` sends to the client `peer`. Its `at` is the true time, which no
 // store knows. A read's `at` is the time that the client asks about. A request's `replied` is the fact of its reply.
-import { type Fact, same, show, when } from '#harness';
+import { type Fact, same, show } from '#harness';
+import { when } from '../../shared/wording.ts';
 import type { Message } from '../commit-wait.ts';
 import {
   isBefore,

@@ -1,7 +1,8 @@
 // An example only shows what TrueTime says, and not the true time. So it's played for the earliest and the latest time
 // that it can be, and for some in between.
 // A row's `deed` is its text, and its `answers` are its cells by store, such as `100 to 108`.
-import { type Row, rowOf, type Schedule, VALUES } from '#harness';
+import { type Row, type Schedule, VALUES } from '#harness';
+import { rowOf } from '../../shared/rows.ts';
 import { clockIn, uncertaintyIn } from './verbs.ts';
 
 /**

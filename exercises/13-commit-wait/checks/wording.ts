@@ -1,5 +1,6 @@
 // The sentences for violated invariants. Each names the likeliest cause, and is followed by the facts that show it.
-import { type Fact, same, show, type Trace, when } from '#harness';
+import { type Fact, same, show, type Trace } from '#harness';
+import { when } from '../../shared/wording.ts';
 import type { Message } from '../commit-wait.ts';
 import { USUAL_UNCERTAINTY_MS } from './cluster.ts';
 import {

@@ -3,7 +3,8 @@
 // The servers run a given Raft log, to which the attendee adds reads. The network holds back every message between
 // servers until a function here delivers it, so a row decides who hears what, whereas clients' messages just arrive. An
 // attempt may have message types of its own, so any that isn't a vote or an append counts as being about reads.
-import { flow, impossible, type PlayedRow, type ProcessId } from '#harness';
+import { impossible, type PlayedRow, type ProcessId } from '#harness';
+import { flow } from '../../shared/deliveries.ts';
 import type { Client } from './client.ts';
 import { TICK_MS } from './conditions.ts';
 import { type AnyMessage, isAboutReads, isAppend, isVote } from './messages.ts';

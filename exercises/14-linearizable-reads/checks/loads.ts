@@ -2,7 +2,9 @@
 // sends a load of reads, often with a fault, using the rows of load-verbs.ts and fault-verbs.ts. The loads differ, to
 // catch a leader that tunes its timeouts or batches to the last one. A "question" is a message with which a leader asks a
 // follower whether it still leads.
-import { type Draw, drawFor, effortFromNow, LARGE, type ProcessId, walksOfMoves } from '#harness';
+import { type Draw, drawFor, effortFromNow, type ProcessId } from '#harness';
+import { LARGE } from '../../shared/variants.ts';
+import { walksOfMoves } from '../../shared/walk-moves.ts';
 import { readsThroughTheLog } from './approach.ts';
 import { KIOSKS } from './client.ts';
 import { FIVE } from './cluster.ts';

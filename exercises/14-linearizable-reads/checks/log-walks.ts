@@ -1,6 +1,7 @@
 // Random walks without reads, for the attendee's step 1: whatever log a new leader inherits, it has to commit without
 // waiting for a write. `play(text, ids)` plays a row of verbs.ts whose messages reach these servers.
-import { type Draw, type ProcessId, walksOfMoves } from '#harness';
+import type { Draw, ProcessId } from '#harness';
+import { walksOfMoves } from '../../shared/walk-moves.ts';
 import { THREE } from './cluster.ts';
 import { others } from './exchange.ts';
 import { type Moves, repeat, startRun } from './runs.ts';

@@ -1,6 +1,8 @@
 // Random walks that test the attendee's follower, s2, under leaders that somebody else has written ("partners"). They
 // ask whether they still lead, and s2 has to say yes only within its own term. `play` plays a row of verbs.ts.
-import { type Draw, LARGE, type ProcessId, shuffled, walksOfMoves } from '#harness';
+import type { Draw, ProcessId } from '#harness';
+import { LARGE } from '../../shared/variants.ts';
+import { shuffled, walksOfMoves } from '../../shared/walk-moves.ts';
 import { canHavePartners } from './approach.ts';
 import { THREE } from './cluster.ts';
 import { others } from './exchange.ts';

@@ -3,7 +3,9 @@
 // elected. `play(text, ids)` plays a row whose messages reach these servers. A "question" is a message with which a
 // leader asks a follower whether it still leads. A "rival" is another server that has won a later term, and a "kiosk" a
 // client with many open reads. `draw.chance(n)` is true once in n times.
-import { type Draw, drawFor, LARGE, type ProcessId, shuffled, walksOfMoves } from '#harness';
+import { type Draw, drawFor, type ProcessId } from '#harness';
+import { LARGE } from '../../shared/variants.ts';
+import { shuffled, walksOfMoves } from '../../shared/walk-moves.ts';
 import { canHavePartners } from './approach.ts';
 import { KIOSKS } from './client.ts';
 import { FIVE } from './cluster.ts';

@@ -1,6 +1,7 @@
 // Each table of the test file is played in several variants, and has to come out the same. A "question" is a message with
 // which a leader asks a follower whether it still leads.
-import { type Row, rowOf, type Schedule } from '#harness';
+import type { Row, Schedule } from '#harness';
+import { rowOf } from '../../shared/rows.ts';
 import { canHavePartners } from './approach.ts';
 import type { ReadProtocol } from './state.ts';
 

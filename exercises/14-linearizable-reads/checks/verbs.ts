@@ -1,6 +1,7 @@
 // What the rows of a schedule mean, whether they're drawn or generated. Messages between servers only reach those that have
 // a cell in the row. A "question" is whatever a leader sends to confirm that it still leads, and an "answer" the reply.
-import { ANY, fails, hangs, flow, impossible, type ProcessId, show, verbsFor } from '#harness';
+import { ANY, fails, hangs, impossible, type ProcessId, show, verbsFor } from '#harness';
+import { flow } from '../../shared/deliveries.ts';
 import { type LoadClient, SILENCE_MS } from './client.ts';
 import { ANSWER_MS, COLLECT_MS } from './conditions.ts';
 import {

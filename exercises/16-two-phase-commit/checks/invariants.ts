@@ -3,7 +3,8 @@
 // In such an action, the server `by` `does` something in the transaction `tx`, and `what` is yes or no for a vote, and
 // otherwise commit or abort. The `state` lists each transaction's earlier actions, and `members` are the participants. An
 // action after a sentence gets marked in the diagram.
-import { type History, list, when } from '#harness';
+import { type History, list } from '#harness';
+import { when } from '../../shared/wording.ts';
 import type { Message } from '../two-phase-commit.ts';
 import { type Action, actionIn, type CommitRule, earlier, type State } from './state.ts';
 

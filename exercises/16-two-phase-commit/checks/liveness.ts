@@ -6,8 +6,8 @@ import {
   type Trace,
   type TraceEvent,
   type Violation,
-  when,
 } from '#harness';
+import { when } from '../../shared/wording.ts';
 import type { Message, Tx } from '../two-phase-commit.ts';
 import { agency } from './cluster.ts';
 import type { Action } from './state.ts';

@@ -1,6 +1,7 @@
 // What the rows of a table mean. A row makes something happen, and its cells say what the servers then have to do about
 // the last transaction that a row has named.
-import { type Call, LEAP_MS, type ProcessId, restarts, tells, type Verb, verbsFor } from '#harness';
+import { type Call, LEAP_MS, type ProcessId, restarts, type Verb, verbsFor } from '#harness';
+import { tells } from '../../shared/deliveries.ts';
 import { agency, begins, setsRoom, type Server } from './cluster.ts';
 import {
   expectAnswer,

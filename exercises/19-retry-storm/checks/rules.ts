@@ -1,5 +1,5 @@
 // The rules of the lesson for what the attendee's `delay` (of the client) and `next` (of the server) return.
-import { breaksRule, count, isJudgedByDefault, show } from '#harness';
+import { breaksRule, count, isJudged, show } from '#harness';
 import type { Failure, Request } from '../retry-storm.ts';
 
 const MAX_FIRST_DELAY_MS = 2_000;
@@ -26,7 +26,7 @@ export function checkDelayLimit(ms: number, { tries }: Failure): void {
 /** For a server that has chosen no request. Nothing wakes it until the next one arrives. */
 export function checkIdle(queue: readonly Request[], now: number, workMs: number): void {
   const waiting = queue.find(({ deadline }) => now + workMs < deadline);
-  if (waiting === undefined || !isJudgedByDefault('staysBusy')) return;
+  if (waiting === undefined || !isJudged('staysBusy')) return;
   breaksRule(
     'next',
     `The server stays idle, although a request in its queue has ${Math.round(waiting.deadline - now)} ms left. next() returned nothing.`,

@@ -1,5 +1,6 @@
 // The sentences of violations. Each names the event that probably caused it.
-import { type Fact, type ProcessId, type Rule, when } from '#harness';
+import type { Fact, ProcessId, Rule } from '#harness';
+import { when } from '../../shared/wording.ts';
 import { type Message, type ShardId, shardOf } from '../moving-a-shard.ts';
 import { countersOnDisk, nameOf, type ShardHistory } from './state.ts';
 

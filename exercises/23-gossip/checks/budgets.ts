@@ -2,7 +2,8 @@
 // messages, latency and bytes. A failure shows a chart.
 // A flood is a server that sends far too much, and an invented number is one that no client told (`noCreation`). `most` is
 // a budget for each number told, and `context` is added to a failure's sentence.
-import { count, failsWithChart, type ProcessId, quantile, show } from '#harness';
+import { count, failsWithChart, type ProcessId, show } from '#harness';
+import { quantile } from '../../shared/quantile.ts';
 import { chartOf } from './formatter.ts';
 import { noCreation, whoLacks } from './invariants.ts';
 import { type Load, SERVERS } from './load.ts';

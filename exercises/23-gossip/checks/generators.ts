@@ -1,6 +1,7 @@
 // Generates the events of a run. Nothing here knows a design. Bugs hide where events meet, so the events of one run
 // gather around the same moments and the same server.
-import { type Draw, type Fault, Lists, type ProcessId, shuffled } from '#harness';
+import { type Draw, type Fault, Lists, type ProcessId } from '#harness';
+import { shuffled } from '../../shared/walk-moves.ts';
 import { REPAIR_MS, serverIds } from './cluster.ts';
 import { describe, type Event, type Restart, SIZES } from './events.ts';
 

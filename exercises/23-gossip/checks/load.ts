@@ -1,5 +1,6 @@
 // The large runs, in which the costs and the latency of gossiping a number are measured.
-import { type Draw, type ProcessId, quantile } from '#harness';
+import type { Draw, ProcessId } from '#harness';
+import { quantile } from '../../shared/quantile.ts';
 import { Cluster } from './cluster.ts';
 import type { Usage } from './meter.ts';
 import type { ServerClass } from './watched.ts';

@@ -1,6 +1,6 @@
 // Turns the messages of a run into the history of transactions that the isolation checker judges. It only uses what the
 // database has told its clients, and never looks at its fields.
-import type { ProcessId, Trace, Transaction, TransactionStep } from '#harness';
+import type { ProcessId, Trace, Transaction } from '#harness';
 import type { Level, Message } from '../isolation-levels.ts';
 
 type SentMessage = Message & { readonly sentBy: ProcessId; readonly sentTo: ProcessId };
@@ -9,7 +9,7 @@ type SentMessage = Message & { readonly sentBy: ProcessId; readonly sentTo: Proc
 export interface ClientTransaction extends Transaction {
   readonly client: ProcessId;
   readonly level: Level;
-  readonly steps: TransactionStep[];
+  readonly steps: Transaction['steps'][number][];
   outcome: Transaction['outcome'];
   readonly beganAt: number;
   endedAt?: number;

@@ -1,6 +1,7 @@
 // Generates schedules in which a lot happens around one long transaction of Alice's, but at most one commit is in her way.
 // Random steps tend to give a transaction several conflicts, and then faulty code only has to notice one of them.
-import { type Draw, Lists, shuffled } from '#harness';
+import { type Draw, Lists } from '#harness';
+import { shuffled } from '../../shared/walk-moves.ts';
 import type { Level } from '../isolation-levels.ts';
 import type { Step } from './client.ts';
 import { inWords, KEYS, LEVELS, type Row } from './schedules.ts';

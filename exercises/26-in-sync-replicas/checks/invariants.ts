@@ -1,6 +1,6 @@
 // What must hold. Each condition returns true, or a sentence that says what's wrong. It only reads the given fields,
 // because people choose the others themselves.
-import { isJudgedByDefault, same } from '#harness';
+import { isJudged, same } from '#harness';
 import type { Entry } from '../in-sync-replicas.ts';
 import { brokers, type Cluster, confirmationsIn, type Name } from './cluster.ts';
 
@@ -93,7 +93,7 @@ export const allInSync: Condition = (cluster) => {
     if (!cluster.controller.partition.isr.includes(id))
       return `${id} has the whole log, but isn't back in the ISR.`;
   }
-  const judged = brokers.filter((id) => id === leader || isJudgedByDefault(STEADY_MARKS));
+  const judged = brokers.filter((id) => id === leader || isJudged(STEADY_MARKS));
   const behind = judged.find((id) => cluster[id].highWatermark < log.length);
   return (
     !behind ||

@@ -1,13 +1,5 @@
 // Plays moves, and judges the cluster after each step.
-import {
-  breaksRule,
-  declareRules,
-  isJudged,
-  isJudgedByDefault,
-  simulate,
-  stuck,
-  violates,
-} from '#harness';
+import { breaksRule, declareRules, isJudged, simulate, stuck, violates } from '#harness';
 import type { Process } from '#harness';
 import type { Broker } from '../in-sync-replicas.ts';
 import { brokers, type Name, Producer, system } from './cluster.ts';
@@ -51,12 +43,9 @@ const fitsRole = (action: (typeof CALM_ROUND)[number], isLeader: boolean) =>
  */
 export const JUSTIFIED_DECISIONS = 'justifiedDecisions';
 
-/** Starts a cluster. Only people's own tests pass `judgesDecisions`, since ours list that rule in `judges`. */
-export function begin({
-  minIsr = 2,
-  invariant = isrHasCommitted,
-  judgesDecisions = isJudged(JUSTIFIED_DECISIONS),
-} = {}) {
+/** Starts a cluster. */
+export function begin({ minIsr = 2, invariant = isrHasCommitted } = {}) {
+  const judgesDecisions = isJudged(JUSTIFIED_DECISIONS);
   const { processes, clients } = system(minIsr);
   const world = simulate<Process<never>>({
     processes,
@@ -65,7 +54,7 @@ export function begin({
   });
   const { trace } = world;
   const rules = [
-    watchMarks({ mayFall: !judgesDecisions && !isJudgedByDefault(STEADY_MARKS) }),
+    watchMarks({ mayFall: !judgesDecisions && !isJudged(STEADY_MARKS) }),
     watchMessages(trace, { mayReplace: !judgesDecisions }),
   ];
   const stepRules = judgesDecisions ? [watchWrites(), watchDecisions()] : [watchWrites()];

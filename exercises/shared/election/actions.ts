@@ -1,6 +1,5 @@
-import type { Happened } from '../../../harness/teaching/scripted/invariants.ts';
-import type { ProcessId } from '../../../harness/engine/simulator/process.ts';
-import type { ElectionAction, Elections } from '../election-invariants.ts';
+import type { Happened } from '#harness';
+import type { ElectionAction } from '../election-invariants.ts';
 import { type ElectionMessage, grantsVote, type LogTerms, senderTerm } from './protocol.ts';
 
 /** What the invariants see of a server: it `joins` the cluster, `restarts`, `hears` or `says` a term, `votes`, `leads` or `beats`. */
@@ -38,11 +37,6 @@ export function serverActionsIn(event: Happened): readonly ServerAction[] {
     return [{ ...says, does: 'votes', whom: by, isTransfer: message.isTransfer === true }, says];
   if (message.type === 'AppendEntries') return [says, { ...says, does: 'beats' }];
   return grantsVote({ message }) ? [says, { ...says, does: 'votes', whom: to }] : [says];
-}
-
-/** The servers that have joined the cluster. A majority is more than half of them. */
-export function serversIn(past: Elections<ServerAction>): readonly ProcessId[] {
-  return Object.values(past).flatMap(({ does, by }) => (does === 'joins' ? [by] : []));
 }
 
 /** Whether an event is the note with which a server announces that it has won. */

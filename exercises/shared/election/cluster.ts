@@ -1,15 +1,17 @@
 // Whole clusters that elect a leader: for runs with faults, for liveness, and for model checking.
-import { faultPlans } from '../../../harness/engine/faults/fault-plans.ts';
-import { type FaultKind, type FaultPlan, within } from '../../../harness/engine/faults/plan.ts';
-import { simulate } from '../../../harness/engine/faults/simulate.ts';
-import { covered } from '../../../harness/engine/checks/situations.ts';
-import type { Exploration } from '../../../harness/engine/model-checker/exploration.ts';
-import type { Invariants } from '../../../harness/teaching/scripted/invariants.ts';
+import {
+  covered,
+  type Exploration,
+  type FaultPlan,
+  type Invariants,
+  type Process,
+  simulate,
+  type Simulation,
+  type Trace,
+  within,
+} from '#harness';
 import type { SimulationOptions } from '../../../harness/engine/simulator/event-loop.ts';
 import type { ExampleMessage } from '../../../harness/engine/simulator/message-fields.ts';
-import type { Process } from '../../../harness/engine/simulator/process.ts';
-import type { Simulation } from '../../../harness/engine/simulator/simulation.ts';
-import type { Trace } from '../../../harness/engine/simulator/trace.ts';
 import { checkSettled, type Elections, leaderOf, voteOf } from '../election-invariants.ts';
 import { type ServerAction, serverActionsIn } from './actions.ts';
 import {
@@ -95,17 +97,6 @@ const CALM_MS = 500;
 /** The longest election timeout. */
 const TIMEOUT_MS = 300;
 const SETTLED_MS = CALM_MS + 10 * TIMEOUT_MS;
-
-/** Faults of these kinds, which are over after half a second. */
-export function faultsBeforeTheCalm(kinds: readonly FaultKind[]) {
-  return faultPlans({
-    processes: ELECTORS,
-    kinds,
-    crashes: 3,
-    messagesPerLink: 3,
-    untilMs: CALM_MS,
-  });
-}
 
 /** Runs a cluster through its faults, and on until it has had the time to settle. */
 export function intoTheCalm(election: Election, cluster: ElectionCluster, faults: FaultPlan) {

@@ -6,7 +6,8 @@
 //
 // Each function named `…In` returns one kind of action, or undefined if the fact is about something else. actions.ts does
 // the same for checks that read a trace's events without a `Protocol`.
-import type { Fact, Stamp } from '../../../harness/teaching/scripted/protocol/history.ts';
+import type { Fact } from '#harness';
+import type { Stamp } from '../../../harness/teaching/scripted/protocol/history.ts';
 import { type Elections, keep, leaderOf, voteOf } from '../election-invariants.ts';
 import type { ServerAction } from './actions.ts';
 import { type ElectionMessage, grantsVote, senderTerm } from './protocol.ts';

@@ -1,6 +1,5 @@
 // Turns the invariants of a test file about Raft's election into the rules of a `Protocol`.
-import type { ProcessId } from '../../../harness/engine/simulator/process.ts';
-import type { Fact, Rule } from '../../../harness/teaching/scripted/protocol/history.ts';
+import type { Fact, ProcessId, Rule } from '#harness';
 import type { Elections } from '../election-invariants.ts';
 import type { StampedAction } from './facts.ts';
 import type { ElectionMessage } from './protocol.ts';

@@ -1,8 +1,7 @@
 // A server may hold a message back for a moment, as etcd's Raft does until its disk has flushed. The monitor judges whole
 // steps, so this hands each late message to the step that it belongs to, as if that step had sent it.
-import { stepsIn } from '../../../harness/teaching/scripted/walks/steps.ts';
-import type { ProcessId } from '../../../harness/engine/simulator/process.ts';
-import type { Trace } from '../../../harness/engine/simulator/trace.ts';
+import type { ProcessId, Trace } from '#harness';
+import { stepsIn } from './steps.ts';
 import { isWin } from './actions.ts';
 import {
   type ElectionPost as Post,

@@ -1,7 +1,5 @@
 // The monitor's rules for heartbeats: only a term's winner sends them, at once, and until it has a reason to step down.
-import { list } from '../../../harness/engine/text/list.ts';
-import type { ProcessId } from '../../../harness/engine/simulator/process.ts';
-import type { TraceEvent } from '../../../harness/engine/simulator/trace.ts';
+import { list, type ProcessId, type TraceEvent } from '#harness';
 import { earlierLeadHint, hasWon } from './observed-server.ts';
 import { type ElectionPost as Post, LEADER_SILENCE_MS } from './protocol.ts';
 import { ElectionRules } from './rules.ts';

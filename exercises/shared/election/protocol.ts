@@ -1,6 +1,6 @@
 // The messages, logs and times of Raft's election, as the checks read them.
-import type { Posted } from '../../../harness/teaching/scripted/walks/steps.ts';
-import type { ProcessId } from '../../../harness/engine/simulator/process.ts';
+import type { ProcessId } from '#harness';
+import type { Posted } from './steps.ts';
 
 /** Any message of Raft's election, as far as the checks read it. Each exercise declares its own types. */
 export interface ElectionMessage {
@@ -56,4 +56,4 @@ export const LEADER_SILENCE_MS = 100;
 export const MAX_DELAY_MS = 20;
 
 // A schedule postpones each wait, so that a server only campaigns when a row says so.
-export { POSTPONED_MS } from '../../../harness/engine/simulator/postponed.ts';
+export { POSTPONED_MS } from '#harness';

@@ -1,12 +1,17 @@
-import type { Draw } from '../../../harness/engine/faults/lists.ts';
-import { simulate } from '../../../harness/engine/faults/simulate.ts';
-import { restarts } from '../../../harness/teaching/scripted/crashes.ts';
-import { LARGE } from '../../../harness/teaching/scripted/variants.ts';
-import { StubPeer, says } from '../../../harness/teaching/scripted/stub-peer.ts';
-import { anyCrash, crashes } from '../../../harness/teaching/scripted/walks/crash.ts';
-import { shuffled } from '../../../harness/teaching/scripted/walks/walks.ts';
-import type { Process, ProcessId } from '../../../harness/engine/simulator/process.ts';
-import type { Simulation } from '../../../harness/engine/simulator/simulation.ts';
+import {
+  anyCrash,
+  crashes,
+  type Draw,
+  type Process,
+  type ProcessId,
+  restarts,
+  says,
+  simulate,
+  type Simulation,
+  StubPeer,
+} from '#harness';
+import { LARGE } from '../variants.ts';
+import { shuffled } from '../walk-moves.ts';
 import type { Election } from './cluster.ts';
 import {
   type ElectionCluster,

@@ -1,9 +1,6 @@
 // The base of the classes that each hold one group of `ElectionMonitor`'s rules.
-import { diskAt } from '../../../harness/teaching/scripted/invariants.ts';
-import type { Step } from '../../../harness/teaching/scripted/walks/steps.ts';
-import type { ProcessId } from '../../../harness/engine/simulator/process.ts';
-import { show } from '../../../harness/engine/simulator/show.ts';
-import type { Trace, TraceEvent } from '../../../harness/engine/simulator/trace.ts';
+import { diskAt, type ProcessId, show, type Trace, type TraceEvent } from '#harness';
+import type { Step } from './steps.ts';
 import type { ElectionObligation, LessonRule } from './obligations.ts';
 import type { ObservedServer } from './observed-server.ts';
 import type { ElectionMessage } from './protocol.ts';

@@ -1,7 +1,7 @@
 // For model checking Raft. Its small systems only have the timer 'election', because heartbeats would use up the budget of
 // timeouts. But a right server may leave a flush or a message to a short timer, and would then never get anywhere.
 // So the first search does such work at once, and a second one, the system's `deferredWork`, lets it be interrupted.
-import type { Process, ProcessId } from '../../../harness/engine/simulator/process.ts';
+import type { Process, ProcessId } from '#harness';
 import { type ElectionMessage, MAX_DELAY_MS } from './protocol.ts';
 
 type ServerClass = abstract new (...args: never[]) => Process<ElectionMessage>;

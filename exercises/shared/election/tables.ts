@@ -1,13 +1,15 @@
 // What the verbs of an election's tables are made of. The network holds each message until a verb delivers it, and a
 // monitor for each server judges the run whenever it settles.
-import { breaksRule } from '../../../harness/engine/checks/verdict.ts';
-import { restarts } from '../../../harness/teaching/scripted/crashes.ts';
-import { arrives } from '../../../harness/teaching/scripted/exchange.ts';
-import { verbsFor } from '../../../harness/teaching/scripted/protocol/verbs.ts';
-import { isRunning } from '../../../harness/teaching/scripted/wait.ts';
-import type { ProcessId } from '../../../harness/engine/simulator/process.ts';
-import { show } from '../../../harness/engine/simulator/show.ts';
-import type { Simulation } from '../../../harness/engine/simulator/simulation.ts';
+import {
+  breaksRule,
+  type ProcessId,
+  restarts,
+  same,
+  show,
+  type Simulation,
+  verbsFor,
+} from '#harness';
+import { isRunning } from '../timers.ts';
 import type { Election } from './cluster.ts';
 import { type ElectionMonitor, type MonitorSetting, STOPPED_WAITING } from './monitor.ts';
 import { type ElectionMessage, type ElectionPost, isElectionTimer } from './protocol.ts';
@@ -96,7 +98,12 @@ export function deliverLatest(
   pattern: ElectionMessage,
 ): ElectionMessage | undefined {
   const since = run.trace.length;
-  if (arrives(run, from, to, { ...pattern }) === undefined) return undefined;
+  const fields = Object.entries(pattern);
+  const last = run
+    .held(from, to)
+    .findLast((held) => fields.every(([name, value]) => same(Object(held)[name], value)));
+  if (last === undefined) return undefined;
+  run.deliverCopy(from, to, (held) => held === last);
   run.settle();
   return sentByServer(run, to, `${pattern.type}Reply`, since).findLast((each) => each.to === from)
     ?.message;

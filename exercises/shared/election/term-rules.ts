@@ -1,6 +1,6 @@
 // The monitor's rules about terms: a server never goes back, joins each higher term, and leaves none without a reason.
-import type { TraceEvent } from '../../../harness/engine/simulator/trace.ts';
-import { when } from '../../../harness/teaching/scripted/wording.ts';
+import type { TraceEvent } from '#harness';
+import { when } from '../wording.ts';
 import { type ElectionPost as Post, senderTerm } from './protocol.ts';
 import { ElectionRules } from './rules.ts';
 

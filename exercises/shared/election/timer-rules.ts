@@ -1,7 +1,6 @@
 // The monitor's rules for the timer 'election': when a server has to restart it, when it may, and for how long.
-import { newsFor } from '../../../harness/teaching/scripted/wording.ts';
-import { list } from '../../../harness/engine/text/list.ts';
-import type { TraceEvent } from '../../../harness/engine/simulator/trace.ts';
+import { list, type TraceEvent } from '#harness';
+import { newsFor } from '../wording.ts';
 import { grantsVote, isElectionTimer, POSTPONED_MS } from './protocol.ts';
 import { type ElectionRuleScope, ElectionRules, type ElectionStep } from './rules.ts';
 

@@ -1,12 +1,7 @@
 // How the table of an election begins, and the variants in which each example is played.
-import { backwards, type Row, type Schedule } from '../../../harness/teaching/scripted/schedule.ts';
-import { type Variant, VARIANTS } from '../../../harness/teaching/scripted/variants.ts';
-import {
-  restartingTwice,
-  reworded,
-  rotated,
-  rowOf,
-} from '../../../harness/teaching/scripted/rows.ts';
+import { backwards, type Row, type Schedule } from '#harness';
+import { type Variant, VARIANTS } from '../variants.ts';
+import { restartingTwice, reworded, rotated, rowOf } from '../rows.ts';
 import { ELECTORS, FIRST_ELECTION_TERM } from './cluster.ts';
 import type { ElectionCluster, LogTerms } from './protocol.ts';
 

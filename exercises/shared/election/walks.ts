@@ -1,7 +1,7 @@
 // Where a random walk of one server begins: its cluster, the logs and the first term.
-import type { Draw } from '../../../harness/engine/faults/lists.ts';
-import { LARGE } from '../../../harness/teaching/scripted/variants.ts';
-import { walk, type WalkMoves } from '../../../harness/teaching/scripted/walks/moves.ts';
+import type { Draw } from '#harness';
+import { LARGE } from '../variants.ts';
+import { walk, type WalkMoves } from '../walk-moves.ts';
 import { ELECTORS } from './cluster.ts';
 import type { LogTerms } from './protocol.ts';
 import type { RivalsSetting } from './rivals.ts';

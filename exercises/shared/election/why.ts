@@ -1,8 +1,6 @@
 // The sentences for a test file's Election Safety. These functions decide nothing: they say what happened, and choose the
 // earlier actions that the diagram marks.
-import type { ProcessId } from '../../../harness/engine/simulator/process.ts';
-import type { Trace } from '../../../harness/engine/simulator/trace.ts';
-import type { Rule } from '../../../harness/teaching/scripted/protocol/history.ts';
+import type { ProcessId, Rule, Trace } from '#harness';
 import * as wording from '../election-invariants.ts';
 import type { StampedAction } from './facts.ts';
 import type { ElectionMessage } from './protocol.ts';

@@ -6,7 +6,6 @@ export function writtenTerm({
   readonly key: string;
   readonly value: unknown;
 }): number | undefined {
-  if (key === 'termAndVote') return (value as { currentTerm?: number } | undefined)?.currentTerm;
-  // Attempts that began before version 0.11.0 keep the term under a key of its own.
-  return key === 'currentTerm' ? Number(value) : undefined;
+  if (key !== 'termAndVote') return undefined;
+  return (value as { currentTerm?: number } | undefined)?.currentTerm;
 }

@@ -1,6 +1,5 @@
 // Sentences that the monitor of a walk adds to a violation, to point to its likely cause. Each is empty if it doesn't apply.
-import { list } from '../../../harness/engine/text/list.ts';
-import type { Trace, TraceEvent } from '../../../harness/engine/simulator/trace.ts';
+import { list, type Trace, type TraceEvent } from '#harness';
 import { isAbove, withVersion } from '../versions.ts';
 import type { Shown, TracedMessage, TrackedOperation } from './observations.ts';
 

@@ -1,12 +1,18 @@
-import { violates, stuck, unexpected, violated } from '../../../harness/engine/checks/verdict.ts';
-import type { ProcessId } from '../../../harness/engine/simulator/process.ts';
-import { show } from '../../../harness/engine/simulator/show.ts';
-import type { Trace, TraceEvent } from '../../../harness/engine/simulator/trace.ts';
+import {
+  list,
+  type ProcessId,
+  show,
+  stuck,
+  type Trace,
+  type TraceEvent,
+  unexpected,
+  violated,
+  violates,
+} from '#harness';
 import type { Ending } from '../../../harness/teaching/scripted/client-notes.ts';
 import { named } from '../client-operations.ts';
 import { tooFew } from '../quorum-invariants.ts';
 import { isAbove, nameOf, withVersion } from '../versions.ts';
-import { list } from '../../../harness/engine/text/list.ts';
 import { inBetweenHint, leftOverHint, spreadHint } from './hints.ts';
 import {
   type KeyVersions,

@@ -1,7 +1,6 @@
 // What a quorum walk has seen in its trace: the client's operations, and the versions that each replica has.
-import type { ProcessId } from '../../../harness/engine/simulator/process.ts';
-import type { TraceEvent } from '../../../harness/engine/simulator/trace.ts';
-import type { ClientOperation, Ending } from '../../../harness/teaching/scripted/client-notes.ts';
+import type { ClientOperation, ProcessId, TraceEvent } from '#harness';
+import type { Ending } from '../../../harness/teaching/scripted/client-notes.ts';
 import { isAbove, isSame, NEVER, type Version, type Versioned } from '../versions.ts';
 import type { Task } from './moves.ts';
 

@@ -1,27 +1,32 @@
 // Plays quorum walks, which are model-based tests of one client. moves.ts generates them, and monitor.ts judges them.
 // A walk is a list of moves, such as "begin a read" or "let its request reach r2". The client's links are held, so
 // only the walker delivers its messages. An operation has two halves: it fetches versions, and then stores a value.
-import { checkClearest } from '../../../harness/teaching/scripted/clearest.ts';
-import type { Draw } from '../../../harness/engine/faults/lists.ts';
-import { unexpected } from '../../../harness/engine/checks/verdict.ts';
-import type { ExampleMessage } from '../../../harness/engine/simulator/message-fields.ts';
-import type { Process, ProcessId } from '../../../harness/engine/simulator/process.ts';
-import { Simulation } from '../../../harness/engine/simulator/simulation.ts';
-import type { TraceEvent } from '../../../harness/engine/simulator/trace.ts';
-import { fails, hangs, neverReplied } from '../../../harness/teaching/scripted/blame.ts';
-import { restarts } from '../../../harness/teaching/scripted/crashes.ts';
-import { endingIn } from '../../../harness/teaching/scripted/client-notes.ts';
-import { leap } from '../../../harness/teaching/scripted/leap.ts';
-import { named, overdue } from '../client-operations.ts';
-import { StubPeer, says } from '../../../harness/teaching/scripted/stub-peer.ts';
 import {
+  checkClearest,
   checkShortest,
   checkSmallest,
+  type Draw,
   drawFor,
+  endingIn,
+  fails,
   forEachWalk,
-} from '../../../harness/teaching/scripted/walks/walks.ts';
+  hangs,
+  leap,
+  list,
+  neverReplied,
+  type Process,
+  type ProcessId,
+  restarts,
+  says,
+  simulate,
+  type Simulation,
+  StubPeer,
+  type TraceEvent,
+  unexpected,
+} from '#harness';
+import type { ExampleMessage } from '../../../harness/engine/simulator/message-fields.ts';
+import { named, overdue } from '../client-operations.ts';
 import { isAbove } from '../versions.ts';
-import { list } from '../../../harness/engine/text/list.ts';
 import {
   KeyVersions,
   type TracedMessage,
@@ -106,7 +111,7 @@ function play<P extends Process<never>, T extends Task>(
   moves: readonly Move<T>[],
 ): void {
   const { client, replicas, writers, Replica, Client, messages } = options;
-  const world = new Simulation<Process<never>>({
+  const world = simulate<Process<never>>({
     processes: Object.fromEntries(replicas.map((id) => [id, Replica])),
     clients: {
       ...(!replicas.includes(client) && { [client]: Client }),

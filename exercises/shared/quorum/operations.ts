@@ -1,10 +1,13 @@
 // What holds for reads and writes alike: an operation only uses its own replicas, and ends once and in time.
-import { stuck } from '../../../harness/engine/checks/verdict.ts';
-import type { ClientOperation } from '../../../harness/teaching/scripted/client-notes.ts';
-import { when } from '../../../harness/teaching/scripted/wording.ts';
-import { list } from '../../../harness/engine/text/list.ts';
-import type { ProcessId } from '../../../harness/engine/simulator/process.ts';
-import type { Trace, TraceEvent } from '../../../harness/engine/simulator/trace.ts';
+import {
+  type ClientOperation,
+  list,
+  type ProcessId,
+  stuck,
+  type Trace,
+  type TraceEvent,
+} from '#harness';
+import { when } from '../wording.ts';
 import { came, did, named, operations, overdue } from '../client-operations.ts';
 import { type ClientInvariant, lastOperation } from './past.ts';
 import type { Quorum, QuorumOf } from './quorum.ts';

@@ -1,6 +1,5 @@
 // How each operation of a finished run has ended, for a test file that states its own liveness property.
-import { stuck } from '../../../harness/engine/checks/verdict.ts';
-import type { Trace } from '../../../harness/engine/simulator/trace.ts';
+import { stuck, type Trace } from '#harness';
 import { came, named, operations } from '../client-operations.ts';
 import { checkEnds } from './operations.ts';
 import type { QuorumOf } from './quorum.ts';

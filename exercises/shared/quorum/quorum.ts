@@ -1,5 +1,4 @@
-import type { ClientOperation } from '../../../harness/teaching/scripted/client-notes.ts';
-import type { ProcessId } from '../../../harness/engine/simulator/process.ts';
+import type { ClientOperation, ProcessId } from '#harness';
 
 /** The replicas that keep a value, and the number of them that a read (R) and a write (W) wait for. */
 export interface Quorum {

@@ -1,8 +1,7 @@
 // The invariants of quorum reads. Each gets an action and the past, and returns a sentence if it objects.
-import type { ClientOperation, Ending } from '../../../harness/teaching/scripted/client-notes.ts';
+import { type ClientOperation, show, type Trace } from '#harness';
+import type { Ending } from '../../../harness/teaching/scripted/client-notes.ts';
 import type { Action, ViolationBy } from '../../../harness/teaching/scripted/invariants.ts';
-import { show } from '../../../harness/engine/simulator/show.ts';
-import type { Trace } from '../../../harness/engine/simulator/trace.ts';
 import { named, operations } from '../client-operations.ts';
 import { isAbove, nameOf, NEVER, type Version, withVersion } from '../versions.ts';
 import {

@@ -1,8 +1,6 @@
 // Parts of the sentences about an operation that ended without a quorum.
-import type { ClientOperation, Ending } from '../../../harness/teaching/scripted/client-notes.ts';
-import { list } from '../../../harness/engine/text/list.ts';
-import type { ProcessId } from '../../../harness/engine/simulator/process.ts';
-import type { Trace } from '../../../harness/engine/simulator/trace.ts';
+import { type ClientOperation, list, type ProcessId, type Trace } from '#harness';
+import type { Ending } from '../../../harness/teaching/scripted/client-notes.ts';
 import type { Copy } from './past.ts';
 
 /** `but only r1 had replied to it. It needs 2 different replicas.` */

@@ -8,9 +8,8 @@
 // An invariant gets one action of a client or a replica, and what is remembered of the run before it (see past.ts). It
 // returns undefined if all is well. Otherwise it returns a sentence for the attendee, and the earlier actions that the
 // counterexample should mark. ../quorum-invariants.ts combines these invariants with those of reads.
+import { list, show } from '#harness';
 import type { Ending } from '../../../harness/teaching/scripted/client-notes.ts';
-import { list } from '../../../harness/engine/text/list.ts';
-import { show } from '../../../harness/engine/simulator/show.ts';
 import { named } from '../client-operations.ts';
 import { isAbove, nameOf, NEVER, withVersion } from '../versions.ts';
 import {

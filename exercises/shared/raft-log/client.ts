@@ -1,4 +1,4 @@
-import { Process, type ProcessId } from '../../../harness/engine/simulator/process.ts';
+import { Process, type ProcessId } from '#harness';
 
 /** A client of a Raft cluster. It numbers its requests, and looks for the leader. An exercise adds its messages. */
 export abstract class RaftClient<Message> extends Process<Message> {

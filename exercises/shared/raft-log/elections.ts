@@ -1,5 +1,4 @@
-import type { ProcessId } from '../../../harness/engine/simulator/process.ts';
-import type { Trace } from '../../../harness/engine/simulator/trace.ts';
+import type { ProcessId, Trace } from '#harness';
 
 // Who can win an election, and who has won one, among servers with a Raft log.
 

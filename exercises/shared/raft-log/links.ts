@@ -1,4 +1,4 @@
-import type { ProcessId } from '../../../harness/engine/simulator/process.ts';
+import type { ProcessId } from '#harness';
 import type { Links } from '../../../harness/engine/simulator/trace.ts';
 
 /** The links from a server to some others and back, for `cut` and `heal`. */

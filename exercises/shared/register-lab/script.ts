@@ -1,7 +1,5 @@
 // The requests in the labs of exercises 02 and 08, and the history that they leave.
-import type { Operation } from '../../../harness/engine/linearizability/history.ts';
-import type { Process, ProcessId } from '../../../harness/engine/simulator/process.ts';
-import type { Simulation } from '../../../harness/engine/simulator/simulation.ts';
+import type { Operation, Process, ProcessId, Simulation } from '#harness';
 
 /** Longer than any timeout, so a request that hasn't ended after this time never will. */
 const MAX_WAIT_MS = 1_000;

@@ -1,5 +1,5 @@
 // Finds the reads that a lab paints red. The linearizability checker only judges a history as a whole.
-import type { Operation } from '../../../harness/engine/linearizability/history.ts';
+import type { Operation } from '#harness';
 
 export const valueIn = ({ op, argument, result }: Operation) =>
   op === 'write' ? argument : result;

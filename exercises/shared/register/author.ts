@@ -1,8 +1,5 @@
 // The row `at first`. A scripted client, dora, writes the first values, so the checks needn't know how a replica keeps them.
-import { neverReplied } from '../../../harness/teaching/scripted/blame.ts';
-import { StubPeer } from '../../../harness/teaching/scripted/stub-peer.ts';
-import type { ProcessId } from '../../../harness/engine/simulator/process.ts';
-import { show } from '../../../harness/engine/simulator/show.ts';
+import { neverReplied, type ProcessId, show, StubPeer } from '#harness';
 import type { Versioned } from '../versions.ts';
 import { DISK_MS, type RegisterRun, withKey } from './exercise.ts';
 

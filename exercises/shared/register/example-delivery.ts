@@ -1,8 +1,5 @@
 // How held messages arrive in the examples of a replicated register: once, or in some variants again and again.
-import { neverReplied } from '../../../harness/teaching/scripted/blame.ts';
-import { talk } from '../../../harness/teaching/scripted/protocol/talk.ts';
-import { waitUntil } from '../../../harness/teaching/scripted/wait.ts';
-import type { ProcessId } from '../../../harness/engine/simulator/process.ts';
+import { neverReplied, type ProcessId, talk, waitUntil } from '#harness';
 import { lastOf } from '../client-operations.ts';
 import type { ExampleRun } from './example-state.ts';
 import {

@@ -1,11 +1,14 @@
 // Compares an example of a replicated register with what happened. The invariants judge first, because they can say why.
-import { unexpected } from '../../../harness/engine/checks/verdict.ts';
-import { fails, hangs } from '../../../harness/teaching/scripted/blame.ts';
-import type { PlayedRow } from '../../../harness/teaching/scripted/protocol/verbs.ts';
-import { waitUntil } from '../../../harness/teaching/scripted/wait.ts';
-import { list } from '../../../harness/engine/text/list.ts';
-import type { ProcessId } from '../../../harness/engine/simulator/process.ts';
-import { show } from '../../../harness/engine/simulator/show.ts';
+import {
+  fails,
+  hangs,
+  list,
+  type PlayedRow,
+  type ProcessId,
+  show,
+  unexpected,
+  waitUntil,
+} from '#harness';
 import { lastOf, named } from '../client-operations.ts';
 import type { ExampleRun } from './example-state.ts';
 import { isStore, type RegisterMessage, SOON_MS, TRY_ALL_HINT } from './exercise.ts';

@@ -1,7 +1,7 @@
 // What an example of a replicated register keeps from row to row: the settings of its variant, and which messages are old.
+import type { Run, Values } from '#harness';
 import type { Typed } from '../../../harness/teaching/scripted/protocol/history.ts';
-import type { Run } from '../../../harness/teaching/scripted/protocol/run.ts';
-import { type Values, valuesFor } from '../../../harness/teaching/scripted/values.ts';
+import { valuesFor } from '../variants.ts';
 import { type Version, versionOf } from '../versions.ts';
 import type { RegisterContext, RegisterRun } from './exercise.ts';
 

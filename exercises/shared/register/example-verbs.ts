@@ -6,11 +6,7 @@
 //   alice is done        ·             ·             stored
 //   bob reads newer      newer         new           ·
 //   bob repairs          ·             newer         ·             he sends it to r2
-import { unexpected } from '../../../harness/engine/checks/verdict.ts';
-import { hangs } from '../../../harness/teaching/scripted/blame.ts';
-import { type PlayedRow, verbsFor } from '../../../harness/teaching/scripted/protocol/verbs.ts';
-import { waitUntil } from '../../../harness/teaching/scripted/wait.ts';
-import type { ProcessId } from '../../../harness/engine/simulator/process.ts';
+import { hangs, type PlayedRow, type ProcessId, unexpected, verbsFor, waitUntil } from '#harness';
 import { lastOf, overdue } from '../client-operations.ts';
 import { versionOf } from '../versions.ts';
 import { writeFirstValues } from './author.ts';

@@ -1,8 +1,5 @@
 // What the tables of a replicated register, as in exercises 02 and 03, need to know about their exercise.
-import type { ClientOperation } from '../../../harness/teaching/scripted/client-notes.ts';
-import type { Process, ProcessId } from '../../../harness/engine/simulator/process.ts';
-import type { Simulation } from '../../../harness/engine/simulator/simulation.ts';
-import type { Trace } from '../../../harness/engine/simulator/trace.ts';
+import type { ClientOperation, Process, ProcessId, Simulation, Trace } from '#harness';
 import type { Copy, Quorum } from '../quorum-invariants.ts';
 
 /** A read or a write that a client is asked to begin. */

@@ -1,10 +1,12 @@
 // How messages arrive in the game of a replicated register. The network keeps each one, because a row may repeat it.
-import { violated } from '../../../harness/engine/checks/verdict.ts';
-import { neverReplied } from '../../../harness/teaching/scripted/blame.ts';
-import { crashesAtOnce, crashesOf } from '../../../harness/teaching/scripted/crashes.ts';
-import { impossible } from '../../../harness/teaching/scripted/protocol/verbs.ts';
-import { waitUntil } from '../../../harness/teaching/scripted/wait.ts';
-import type { ProcessId } from '../../../harness/engine/simulator/process.ts';
+import {
+  crashesAtOnce,
+  impossible,
+  neverReplied,
+  type ProcessId,
+  violated,
+  waitUntil,
+} from '#harness';
 import { lastOf } from '../client-operations.ts';
 import { DISK_MS, isRequest, isStore, type RegisterMessage } from './exercise.ts';
 import { answerersOf, type GameRun, hasQuorum, isOver, operationOf } from './game-state.ts';
@@ -37,10 +39,12 @@ export function deliverAndCrash(
   replica: ProcessId,
   store: RegisterMessage,
 ): void {
-  const before = crashesOf(run.trace, replica);
+  const countCrashes = () =>
+    run.trace.all('crash').filter(({ process }) => process === replica).length;
+  const before = countCrashes();
   crashesAtOnce(run, replica);
   deliver(run, client, replica, store);
-  waitUntil(run, () => crashesOf(run.trace, replica) > before, DISK_MS);
+  waitUntil(run, () => countCrashes() > before, DISK_MS);
   run.crash(replica).restart(replica);
 }
 

@@ -1,9 +1,5 @@
 // Compares a prediction in the game of a replicated register, the part of a row after →, with what the client did.
-import { fails, hangs } from '../../../harness/teaching/scripted/blame.ts';
-import type { ClientOperation } from '../../../harness/teaching/scripted/client-notes.ts';
-import { list } from '../../../harness/engine/text/list.ts';
-import type { ProcessId } from '../../../harness/engine/simulator/process.ts';
-import { show } from '../../../harness/engine/simulator/show.ts';
+import { type ClientOperation, fails, hangs, list, type ProcessId, show } from '#harness';
 import { came, lastOf, named } from '../client-operations.ts';
 import { isStore, TRY_ALL_HINT } from './exercise.ts';
 import { sentSince } from './game-delivery.ts';

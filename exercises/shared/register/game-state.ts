@@ -1,7 +1,6 @@
 // What the game of a replicated register keeps from row to row. The rows decide what can happen next, whatever the
 // program has made of them. So the same run can be played on every mutant.
-import { impossible } from '../../../harness/teaching/scripted/protocol/verbs.ts';
-import type { ProcessId } from '../../../harness/engine/simulator/process.ts';
+import { impossible, type ProcessId } from '#harness';
 import type { Quorum } from '../quorum-invariants.ts';
 import type { RegisterContext, RegisterMessage, RegisterRequest, RegisterRun } from './exercise.ts';
 

@@ -7,16 +7,17 @@
 //   alice hears → done     ·           ack         ·
 //
 // A function that returns false ends the run, because the program has taken another way that's allowed.
-import { fails, hangs } from '../../../harness/teaching/scripted/blame.ts';
 import {
+  fails,
+  hangs,
   impossible,
+  list,
   type PlayedRow,
+  type ProcessId,
+  show,
   verbsFor,
-} from '../../../harness/teaching/scripted/protocol/verbs.ts';
-import { waitUntil } from '../../../harness/teaching/scripted/wait.ts';
-import { list } from '../../../harness/engine/text/list.ts';
-import type { ProcessId } from '../../../harness/engine/simulator/process.ts';
-import { show } from '../../../harness/engine/simulator/show.ts';
+  waitUntil,
+} from '#harness';
 import { lastOf, overdue } from '../client-operations.ts';
 import { isAbove, versionOf } from '../versions.ts';
 import { writeFirstValues } from './author.ts';

@@ -1,6 +1,5 @@
 // The failures that the lab of exercise 26 puts three replicas through.
-import type { FaultPlan } from '../../../harness/engine/faults/plan.ts';
-import type { ProcessId } from '../../../harness/engine/simulator/process.ts';
+import type { FaultPlan, ProcessId } from '#harness';
 import type { LabControl } from '../../../harness/teaching/lab/controls.ts';
 
 export type ThreeReplicas = readonly [ProcessId, ProcessId, ProcessId];

@@ -1,7 +1,6 @@
 // What the lab of exercise 26 measures and says about a run.
-import type { Process } from '../../../harness/engine/simulator/process.ts';
-import type { LabOutcome } from '../../../harness/teaching/lab/interactive-lab.ts';
-import { quantile } from '../../../harness/teaching/lab/quantile.ts';
+import type { LabOutcome, Process } from '#harness';
+import { quantile } from '../quantile.ts';
 import { planReplicaFaults, type ReplicaFailure } from './failures.ts';
 import { drawReplication, formatAsSeconds } from './picture.ts';
 import {

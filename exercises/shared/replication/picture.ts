@@ -1,10 +1,6 @@
 // Draws a run of three replicas: their roles, when the producer waits, and what becomes of its records.
-import {
-  joinIntoBars,
-  type LabLook,
-  type LabMark,
-  type LabTimeline,
-} from '../../../harness/teaching/lab/lab-timeline.ts';
+import type { LabLook, LabMark, LabTimeline } from '#harness';
+import { joinIntoBars } from '../lab-bars.ts';
 import {
   RECORD_COUNT,
   type ReplicaRole,

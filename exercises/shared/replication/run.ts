@@ -1,10 +1,13 @@
 // One run of a producer and three replicas. The lab of exercise 26 uses it for Kafka's in-sync replicas, and
 // people's own labs may use it for other protocols, such as Raft.
-import type { FaultPlan } from '../../../harness/engine/faults/plan.ts';
-import { simulate } from '../../../harness/engine/faults/simulate.ts';
-import { Process, type ProcessId } from '../../../harness/engine/simulator/process.ts';
-import { RuleBroken } from '../../../harness/engine/simulator/rule-broken.ts';
-import type { Simulation } from '../../../harness/engine/simulator/simulation.ts';
+import {
+  type FaultPlan,
+  Process,
+  type ProcessId,
+  RuleBroken,
+  simulate,
+  type Simulation,
+} from '#harness';
 import type { ThreeReplicas } from './failures.ts';
 
 /** Three replicas for one run, and how a producer talks to them. Records are numbered from 1 on. */

@@ -1,6 +1,6 @@
 // The tables of a lab like that of exercise 26, which chooses their rows.
-import type { LabTable } from '../../../harness/teaching/lab/interactive-lab.ts';
-import { quantile } from '../../../harness/teaching/lab/quantile.ts';
+import type { LabTable } from '#harness';
+import { quantile } from '../quantile.ts';
 import { CRASH_NAMES, type ReplicaFailure, SLOWER_BY_MS } from './failures.ts';
 import type { ReplicationFacts } from './outcome.ts';
 import { formatAsSeconds } from './picture.ts';

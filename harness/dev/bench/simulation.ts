@@ -1,9 +1,9 @@
-import { quantile } from '../../teaching/lab/quantile.ts';
+import { median } from '../../teaching/lab/median.ts';
 import { EventQueue } from '../../engine/simulator/event-queue.ts';
 import { Process } from '../../engine/simulator/process.ts';
 import { RandomStream } from '../../engine/simulator/random.ts';
 import { Simulation } from '../../engine/simulator/simulation.ts';
-import { type Bench, NODE, formatRow } from './bench.ts';
+import { type Bench, formatRow, NODE } from './bench.ts';
 import { cpuNs } from './cpu-time.ts';
 
 /**
@@ -34,14 +34,14 @@ function measure(processes: number, effort: Effort): readonly string[] {
   // The first run warms up.
   const measured = slices.slice(1).flat();
   const sum = (of: 'pending' | 'events') => measured.reduce((all, slice) => all + slice[of], 0);
-  const median = (of: (slice: Slice) => number) => quantile(measured.map(of), 0.5);
+  const medianOf = (of: (slice: Slice) => number) => median(measured.map(of)) ?? 0;
   const pending = sum('pending') / measured.length;
-  const nsPerEvent = median(({ ns, events }) => ns / events);
+  const nsPerEvent = medianOf(({ ns, events }) => ns / events);
   return [
     ...[processes, Math.round(pending), sum('events')].map((n) => n.toLocaleString('en')),
     nsPerEvent.toFixed(0),
-    median(({ bareNs, events }) => bareNs / events).toFixed(0),
-    median(({ bareNs, ns }) => bareNs / ns).toFixed(2),
+    medianOf(({ bareNs, events }) => bareNs / events).toFixed(0),
+    medianOf(({ bareNs, ns }) => bareNs / ns).toFixed(2),
     (nsPerEvent / Math.log2(pending)).toFixed(0),
   ];
 }

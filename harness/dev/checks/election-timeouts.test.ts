@@ -9,7 +9,8 @@ import {
   RaftServer,
   type Settings,
 } from '../../../solutions/07-election-stall-lab/election-stall-lab.ts';
-import { quantile, simulate } from '../../index.ts';
+import { quantile } from '../../../exercises/shared/quantile.ts';
+import { simulate } from '../../index.ts';
 
 const PATIENCE_MS = 20_000;
 

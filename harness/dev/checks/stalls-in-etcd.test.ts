@@ -18,7 +18,7 @@ import {
 } from '../../../exercises/07-election-stall-lab/checks/lab/settings.ts';
 import * as solution from '../../../solutions/07-election-stall-lab/election-stall-lab.ts';
 import { listLabSeeds } from '../../teaching/lab/judge-question.ts';
-import { quantile } from '../../teaching/lab/quantile.ts';
+import { quantile } from '../../../exercises/shared/quantile.ts';
 
 /** Each result is: successful writes in percent / elections won / greatest rise in term. */
 const MEASURED: readonly [

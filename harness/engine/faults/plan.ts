@@ -186,7 +186,7 @@ function inflictOne(fault: Fault, world: Simulation<never>): void {
 }
 
 /** Every link between different groups, both ways. A process without a group still reaches everyone. */
-export function acrossGroups(groups: readonly (readonly ProcessId[])[]): Links {
+function acrossGroups(groups: readonly (readonly ProcessId[])[]): Links {
   return groups.flatMap((group, i) =>
     groups
       .filter((_, j) => j !== i)

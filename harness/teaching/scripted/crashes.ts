@@ -4,7 +4,6 @@ import type { DiskLoss } from '../../engine/simulator/disk.ts';
 import type { Process, ProcessId } from '../../engine/simulator/process.ts';
 import type { Simulation } from '../../engine/simulator/simulation.ts';
 import type { Trace } from '../../engine/simulator/trace.ts';
-import type { Variant } from './variants.ts';
 import { crashPoints, EFFECTS } from '../../engine/faults/crash-points.ts';
 
 /**
@@ -42,11 +41,11 @@ export function crashAnywhere(
       });
 }
 
-/** A process crashes, loses what it hasn't flushed, and starts again. In some variants, that happens twice. */
+/** A process crashes, loses what it hasn't flushed, and starts again. With `restartsTwice`, that happens twice. */
 export function restarts<P extends Process<never>>(
   world: Simulation<P>,
   id: ProcessId,
-  { restartsTwice }: Partial<Variant> = {},
+  { restartsTwice = false } = {},
 ): void {
   const before = crashesOf(world.trace, id);
   for (const crash of restartsTwice ? [1, 2] : [1]) {

@@ -21,14 +21,3 @@ export function says<P extends Process<never>>(
     if (process instanceof StubPeer) process.say(to, message);
   });
 }
-
-/** Makes a stub peer send a message, and delivers it at once. For a network that holds back all messages. */
-export function tells<P extends Process<never>>(
-  world: Simulation<P>,
-  from: ProcessId,
-  to: ProcessId,
-  message: { readonly type: string; readonly [field: string]: unknown },
-): void {
-  says(world, from, to, message);
-  world.deliver(from, to, message).runFor(0);
-}

@@ -21,15 +21,6 @@ export const VALUES: readonly Values[] = [
   { x: null, y: false, z: 'x' },
 ];
 
-/** The sets of `VALUES`, for words other than x, y and z. In the first set, each word stands for itself. */
-export function valuesFor(...words: readonly string[]): readonly Values[] {
-  return VALUES.map((values, i) =>
-    Object.fromEntries(
-      words.map((word, at) => [word, i === 0 ? word : (Object.values(values)[at] ?? null)]),
-    ),
-  );
-}
-
 /** `reports x` becomes `reports 'x'`, or whatever x stands for. */
 export function inValues(words: string, values: Values): string {
   return words.replace(/\w+$/, (word) => (Object.hasOwn(values, word) ? show(values[word]) : word));

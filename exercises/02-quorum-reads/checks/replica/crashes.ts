@@ -5,9 +5,9 @@ import {
   crashAnywhere,
   crashesInRareSteps,
   type Draw,
-  LARGE,
   walks,
 } from '#harness';
+import { LARGE } from '../../../shared/variants.ts';
 import type { Value } from '../../quorum-reads.ts';
 import { inEachReply, playSteps, type ReplicaRun, type World } from './one-replica.ts';
 import { repliesToAll } from './obligations.ts';

@@ -1,5 +1,6 @@
 // Draws a run: a lane with the roles of each server, and one that shows when the cluster works.
-import { joinIntoBars, type LabMark, type LabTimeline, type ProcessId } from '#harness';
+import type { LabMark, LabTimeline, ProcessId } from '#harness';
+import { joinIntoBars } from '../../../shared/lab-bars.ts';
 import { cutAtMs } from '../networks.ts';
 import type { RecordedRun, Spell } from './recorded-run.ts';
 import { MENDED_AT_MS, SERVERS, type StallSettings, UNTIL_MS } from './settings.ts';

@@ -1,6 +1,8 @@
 // The monitor's rules for CheckQuorum: a leader steps down when no majority answers its heartbeats, in time but not early.
 // `report` takes the name of the broken rule, a sentence that follows the server's name, and the events that show it.
-import { isRunning, list, newsFor, type ProcessId, type TraceEvent } from '#harness';
+import { list, type ProcessId, type TraceEvent } from '#harness';
+import { isRunning } from '../../../shared/timers.ts';
+import { newsFor } from '../../../shared/wording.ts';
 import { earlierLeadHint } from '../../../shared/election/observed-server.ts';
 import type { ElectionPost as Post } from '../../../shared/election/protocol.ts';
 import { type ElectionRuleScope, ElectionRules } from '../../../shared/election/rules.ts';

@@ -1,6 +1,7 @@
 // The monitor's rules for a server that asks for pre-votes: it starts a term as soon as a majority says yes, and not before.
 // `report` takes the name of the broken rule, a sentence that follows the server's name, and the events that show it.
-import { list, newsFor, type ProcessId, type TraceEvent, when } from '#harness';
+import { list, type ProcessId, type TraceEvent } from '#harness';
+import { newsFor, when } from '../../../shared/wording.ts';
 import type { ElectionPost as Post } from '../../../shared/election/protocol.ts';
 import { ElectionRules } from '../../../shared/election/rules.ts';
 

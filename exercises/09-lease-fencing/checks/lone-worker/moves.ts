@@ -1,6 +1,8 @@
 // The moves of a run with one real worker, anna. Her rivals aren't processes: moves write their leases straight into
 // the store. A monitor checks her deadlines whenever time passes.
-import { isRunning, LARGE, type Process, restarts, simulate, type TraceEvent } from '#harness';
+import { type Process, restarts, simulate, type TraceEvent } from '#harness';
+import { isRunning } from '../../../shared/timers.ts';
+import { LARGE } from '../../../shared/variants.ts';
 import { answerMs, leaseMs, Ledger, type Lock, type Message, Worker } from '../../lease-fencing.ts';
 import { FOREVER_MS, HOUR_MS, messages, works, type World } from '../cluster.ts';
 import { type Change, conflicts, etagOf, Store } from '../store.ts';

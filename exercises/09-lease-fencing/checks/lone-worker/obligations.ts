@@ -1,6 +1,7 @@
 // What anna has to do in a run where she is the only real worker: take the lease, renew it and give it up, all in time.
 // Each function throws if she hasn't, unless a fault excuses her.
-import { hangs, type TraceEvent, unexpected, when } from '#harness';
+import { hangs, type TraceEvent, unexpected } from '#harness';
+import { when } from '../../../shared/wording.ts';
 import { answerMs, leaseMs, type Message, renewMs } from '../../lease-fencing.ts';
 import type { World } from '../cluster.ts';
 import { failReusedToken } from '../invariants.ts';

@@ -2,7 +2,8 @@
 // This file chooses the moves. moves.ts plays them, and has her judged after each.
 // A scene is a list of moves. anna 'works' when she gets a task, 'looks' with a GET, 'puts' with a PUT, and 'gets it'
 // when she has written her lease. With 'conflicts', the store answers 409.
-import { type Draw, LARGE, walks } from '#harness';
+import { type Draw, walks } from '#harness';
+import { LARGE } from '../../../shared/variants.ts';
 import { HOUR_MS } from '../cluster.ts';
 import { type Limit, Limits } from '../limits.ts';
 import type { LeaseProtocol } from '../state.ts';

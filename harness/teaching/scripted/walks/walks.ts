@@ -76,13 +76,6 @@ function failureOf(check: () => void): Error | undefined {
   }
 }
 
-/** The same items in a random order. */
-export function shuffled<T>(items: readonly T[], draw: Draw): readonly T[] {
-  const all: T[] = [];
-  for (const item of items) all.splice(draw.integer(0, all.length), 0, item);
-  return all;
-}
-
 /**
  * Checks a list. If that fails, it shrinks the list until no item can be left out, and throws that list's failure.
  * `given` does the same for a whole guarantee, but an `example` has to play its drawn schedule first.

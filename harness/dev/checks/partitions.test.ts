@@ -1,8 +1,8 @@
-import { describe, expect, test } from 'vitest';
-import { Process, type ProcessId } from '../simulator/process.ts';
-import type { FaultPlan } from './plan.ts';
-import { scenarios } from './scenarios.ts';
-import { simulate } from './simulate.ts';
+import { expect, test } from 'vitest';
+import { Process, type ProcessId } from '../../engine/simulator/process.ts';
+import type { FaultPlan } from '../../engine/faults/plan.ts';
+import { scenarios } from '../../../exercises/07-election-stall-lab/checks/partitions.ts';
+import { simulate } from '../../engine/faults/simulate.ts';
 
 class Beacon extends Process<string> {
   receive(): void {}
@@ -27,19 +27,6 @@ function reach(faults: FaultPlan, ids: readonly ProcessId[], atMs = 50): string 
     ids.map((to) => (from === to ? '-' : arrived.has(`${from}→${to}`) ? '●' : '·')).join(' ');
   return ['', `  ${ids.join(' ')}`, ...ids.map((id) => `${id} ${row(id)}`), ''].join('\n');
 }
-
-test('a split 2|3: each group only reaches itself', () => {
-  expect(reach(scenarios.split(five, 2), five)).toMatchInlineSnapshot(`
-    "
-      a b c d e
-    a - ● · · ·
-    b ● - · · ·
-    c · · - ● ●
-    d · · ● - ●
-    e · · ● ● -
-    "
-  `);
-});
 
 test("alone: one process is cut off, and the others aren't", () => {
   expect(reach(scenarios.alone('c', five), five)).toMatchInlineSnapshot(`
@@ -85,49 +72,6 @@ test('quorum loss: the leader c reaches the hub a only; a alone has a majority',
   expect(reach(faults, five)).toBe(reach(scenarios.hub(five), five));
 });
 
-describe('a constrained election: hub a, leader c', () => {
-  const faults = scenarios.constrainedElection({ hub: 'a', leader: 'c' }, five, 100, 200);
-
-  test('works normally at first', () => {
-    expect(reach(faults, five, 50)).toMatchInlineSnapshot(`
-      "
-        a b c d e
-      a - ● ● ● ●
-      b ● - ● ● ●
-      c ● ● - ● ●
-      d ● ● ● - ●
-      e ● ● ● ● -
-      "
-    `);
-  });
-
-  test("then the hub misses the leader's writes", () => {
-    expect(reach(faults, five, 150)).toMatchInlineSnapshot(`
-      "
-        a b c d e
-      a - · · · ·
-      b · - ● ● ●
-      c · ● - ● ●
-      d · ● ● - ●
-      e · ● ● ● -
-      "
-    `);
-  });
-
-  test('then the leader is cut off, and only the hub reaches a majority', () => {
-    expect(reach(faults, five, 250)).toMatchInlineSnapshot(`
-      "
-        a b c d e
-      a - ● · ● ●
-      b ● - · · ·
-      c · · - · ·
-      d ● · · - ·
-      e ● · · · -
-      "
-    `);
-  });
-});
-
 test("the leader can't be the hub, because then nothing would be wrong", () => {
   const both = { hub: 'a', leader: 'a' };
   expect(() => scenarios.quorumLoss(both, five)).toThrow('the leader a cannot be the hub as well');
@@ -155,15 +99,10 @@ test('a flapping link fails and recovers again and again', () => {
 });
 
 test.each<[string, FaultPlan]>([
-  ['split', scenarios.split(five, 2, 100, 100)],
   ['alone', scenarios.alone('c', five, 100, 100)],
   ['chain', scenarios.chain(five, 100, 100)],
   ['hub', scenarios.hub(five, 100, 100)],
   ['quorumLoss', scenarios.quorumLoss({ hub: 'a', leader: 'c' }, five, 100, 100)],
-  [
-    'constrainedElection',
-    scenarios.constrainedElection({ hub: 'a', leader: 'c' }, five, 100, 150, 50),
-  ],
   ['deaf', scenarios.deaf('c', five, 100, 100)],
 ])('%s lasts as long as it is told, and leaves everything whole', (_, faults) => {
   const whole = reach([], five);

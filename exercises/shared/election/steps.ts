@@ -1,7 +1,6 @@
 // Groups the events of a trace by the handler call that they belong to. The checks of a walk use that to judge what a
 // process did in response to each message or timeout.
-import type { ProcessId } from '../../../engine/simulator/process.ts';
-import type { Trace, TraceEvent } from '../../../engine/simulator/trace.ts';
+import type { ProcessId, Trace, TraceEvent } from '#harness';
 
 /** The sending or the delivery of a message. */
 export type Posted<Message> = Extract<TraceEvent, { kind: 'send' | 'deliver' }> & {

@@ -1,4 +1,4 @@
-import type { Trace, TraceEvent } from './trace.ts';
+import type { Trace, TraceEvent } from '#harness';
 
 /**
  * Lamport's *happened before* for the entries of a trace. It uses its own vector clocks (Mattern 1989), so tests

@@ -1,5 +1,4 @@
-import type { ProcessId } from '../simulator/process.ts';
-import type { Fault, FaultPlan } from './plan.ts';
+import type { Fault, FaultPlan, ProcessId } from '#harness';
 
 type Ids = readonly ProcessId[];
 
@@ -12,11 +11,6 @@ type Ids = readonly ProcessId[];
  * ```
  */
 export const scenarios = {
-  /** Separates the first `size` processes from the rest: `split(ids, 2)` cuts five into 2 and 3. */
-  split: (ids: Ids, size: number, atMs = 0, forMs?: number): FaultPlan => [
-    partition([ids.slice(0, size), ids.slice(size)], atMs, forMs),
-  ],
-
   /** Cuts one process off from all the others. */
   alone: (id: ProcessId, ids: Ids, atMs = 0, forMs?: number): FaultPlan => [
     partition([[id], ids.filter((other) => other !== id)], atMs, forMs),
@@ -45,26 +39,6 @@ export const scenarios = {
     atMs = 0,
     forMs?: number,
   ): FaultPlan => scenarios.hub(hubFirst(hub, leader, ids), atMs, forMs),
-
-  /**
-   * Constrained election (Omni-Paxos, EuroSys 2023): the leader is cut off, and the others only reach the hub.
-   * Only the hub reaches a majority, but its log is old: it was cut off from `staleFromMs` to `atMs`, and missed
-   * all writes in between.
-   */
-  constrainedElection: (
-    { hub, leader }: { readonly hub: ProcessId; readonly leader: ProcessId },
-    ids: Ids,
-    staleFromMs: number,
-    atMs: number,
-    forMs?: number,
-  ): FaultPlan => {
-    const others = hubFirst(hub, leader, ids).filter((id) => id !== leader);
-    return [
-      ...scenarios.alone(hub, ids, staleFromMs, atMs - staleFromMs),
-      ...scenarios.alone(leader, ids, atMs, forMs),
-      ...scenarios.hub(others, atMs, forMs),
-    ];
-  },
 
   /** One process can send, but receives nothing. */
   deaf: (id: ProcessId, ids: Ids, atMs = 0, forMs?: number): FaultPlan =>

@@ -1,8 +1,7 @@
-// A kind of walk (a random list of moves, see walks.ts) in which a move is only a name and a seed. The move draws its
+// A kind of walk (a random list of moves, see `walks`) in which a move is only a name and a seed. The move draws its
 // details from that seed when it's played, so it makes sense in any state, even after shrinking has removed other
 // moves.
-import { type Draw, listOf } from '../../../engine/faults/lists.ts';
-import { drawFor, walks } from './walks.ts';
+import { type Draw, drawFor, listOf, walks } from '#harness';
 
 export interface WalkMove<Name extends string> {
   readonly does: Name;
@@ -62,4 +61,11 @@ export function listOfMoves<Name extends string>(maxLength: number, mix: readonl
 
 function moveFrom<Name extends string>(mix: readonly Name[], draw: Draw): WalkMove<Name> {
   return { does: draw.pick(mix), seed: draw.integer(0, 2 ** 30) };
+}
+
+/** The same items in a random order. */
+export function shuffled<T>(items: readonly T[], draw: Draw): readonly T[] {
+  const all: T[] = [];
+  for (const item of items) all.splice(draw.integer(0, all.length), 0, item);
+  return all;
 }

@@ -1,4 +1,4 @@
-import { VALUES, type Values } from './values.ts';
+import { VALUES, type Values } from '#harness';
 
 /**
  * One way to play a schedule. What people draw is benign: no process restarts twice, no number reaches 10, and values
@@ -42,3 +42,12 @@ export const LARGE = {
   /** A clock that shows the date, as real ones do. Past 32 bits. */
   clockMs: 1_800_000_000_000,
 } as const;
+
+/** The sets of `VALUES`, for words other than x, y and z. In the first set, each word stands for itself. */
+export function valuesFor(...words: readonly string[]): readonly Values[] {
+  return VALUES.map((values, i) =>
+    Object.fromEntries(
+      words.map((word, at) => [word, i === 0 ? word : (Object.values(values)[at] ?? null)]),
+    ),
+  );
+}

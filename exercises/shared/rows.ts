@@ -1,5 +1,5 @@
-// Makes and changes the rows of schedules (schedule.ts), for generated schedules and for the variants of a table.
-import type { Row, Schedule } from './schedule.ts';
+// Makes and changes the rows of schedules, for generated schedules and for the variants of a table.
+import type { Row, Schedule } from '#harness';
 
 export const times = <T>(length: number, make: (nth: number) => T) =>
   Array.from({ length }, (_, nth) => make(nth));

@@ -1,6 +1,5 @@
 // Phrases for the sentences with which checks report a failure.
-import type { ProcessId } from '../../engine/simulator/process.ts';
-import type { TraceEvent } from '../../engine/simulator/trace.ts';
+import type { ProcessId, TraceEvent } from '#harness';
 
 /** Describes the timeouts and deliveries at a process: `its timer 'election' ran out`, `s2's PreVote arrived`. */
 export function newsFor(id: ProcessId, events: readonly TraceEvent[]): readonly string[] {
