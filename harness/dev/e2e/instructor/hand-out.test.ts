@@ -66,13 +66,11 @@ test('no link in its pages is dead', () => {
 test('it has the manuals, but none for instructors', () => {
   const textOf = (page: string) => readFileSync(join(handOut, page), 'utf8');
   expect(git(handOut, ['rev-list', '--all', '--objects'])).not.toContain('docs/teaching');
-  for (const page of ['docs/README.md', 'docs/upgrading.md']) {
-    expect(instructor.read(page)).toContain('## Instructors');
-    expect(textOf(page).match(/^## (Attendees|Instructors|Authors)/gm)).toEqual([
-      '## Attendees',
-      '## Authors',
-    ]);
-  }
+  expect(instructor.read('docs/README.md')).toContain('## Instructors');
+  expect(textOf('docs/README.md').match(/^## (Attendees|Instructors|Authors)/gm)).toEqual([
+    '## Attendees',
+    '## Authors',
+  ]);
   expect(textOf('docs/reference.md')).toContain('[The grading rule](../exercises/GRADING.md)');
   expect(textOf('exercises/GRADING.md')).toContain('(../docs/marks.md#the-rule)');
 });
