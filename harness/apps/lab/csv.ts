@@ -1,5 +1,5 @@
 import { formatCsv } from '../../engine/text/csv.ts';
-import type { Result } from '../../teaching/lab/lab.ts';
+import type { Result } from './tables.ts';
 
 /**
  * Writes all samples as CSV, so that people can draw their own charts.
@@ -18,7 +18,7 @@ export function csv(results: readonly Result[]): string {
   return formatCsv([['job', 'seed', ...columns], ...lines]);
 }
 
-/** The facts of an interactive lab may also be booleans. */
+/** A lab's facts may also be booleans. */
 function toCell(value: unknown = ''): string | number {
   return typeof value === 'number' ? value : `${value}`;
 }

@@ -3,9 +3,8 @@
 import { once } from 'node:events';
 import { availableParallelism } from 'node:os';
 import { Worker } from 'node:worker_threads';
-import type { Result } from '../../teaching/lab/lab.ts';
-import type { LabFiles } from './load-lab.ts';
-import type { Chunk, Measured } from './measuring-thread.ts';
+import type { Chunk, LabFiles, Measured } from './measuring-thread.ts';
+import type { Result } from './tables.ts';
 import { erasedFile } from '../../workspace/exercises/load-attempt.ts';
 import { programFile } from '../../workspace/build/programs.js';
 
@@ -32,7 +31,6 @@ export async function measure(
   const work = async (): Promise<void> => {
     const thread = new Worker(entry, {
       workerData: { ...files, erased: erasedFile(files.attempt) },
-      execArgv: ['--enable-source-maps'],
     });
     try {
       for (const [i, chunk] of waiting) {

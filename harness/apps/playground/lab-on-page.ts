@@ -3,23 +3,20 @@
 import { printError } from '../../base/invocation.js';
 import { exportsOf } from '../../teaching/attempt/load.ts';
 import { listLabSeeds } from '../../teaching/lab/judge-question.ts';
+import { loadCompiledLab } from '../../teaching/lab/load-compiled-lab.ts';
 import { type Exercise, numberOf } from '../../workspace/exercises/catalog.ts';
-import { hasInteractiveLab, labFileOf } from '../../workspace/exercises/lab-file.ts';
+import { hasLab, labFileOf } from '../../workspace/exercises/lab-file.ts';
 import { evaluate } from '../../workspace/exercises/load-attempt.ts';
 import { testsOnPage } from '../../workspace/exercises/tests-on-page.ts';
-import { loadCompiledLab } from './load-compiled-lab.ts';
 import type { PageLab } from './browser/lab/page-lab.ts';
 
 /** `code` is the solution or the stub. A lab that doesn't load is left out with a warning, and its exercise stays. */
 export async function labOnPage(exercise: Exercise, code: string): Promise<PageLab | undefined> {
-  if (!hasInteractiveLab(exercise)) return undefined;
+  if (!hasLab(exercise)) return undefined;
   try {
     const script = await testsOnPage(exercise, labFileOf(exercise));
-    const lab = loadCompiledLab(
-      script,
-      exportsOf({ code, path: exercise.file }, evaluate),
-      evaluate,
-    );
+    const attempt = exportsOf({ code, path: exercise.file }, evaluate);
+    const lab = loadCompiledLab(script, attempt, evaluate)();
     const questions = lab.questions.map(
       ({ id, question, start, free, hint, answer, explanations }) => {
         const whyImpossible = answer === 'impossible' ? explanations[0]?.text : undefined;
@@ -30,7 +27,7 @@ export async function labOnPage(exercise: Exercise, code: string): Promise<PageL
     return { script, model, controls, start, isOptional, seeds: listLabSeeds(lab), questions };
   } catch {
     printError(
-      `Left out the lab of ${exercise.folder}, which doesn't load in a page. To see why: npm run verify ${numberOf(exercise)}\n`,
+      `Left out the lab of ${exercise.folder}, which doesn't load. To see why: npm run lab ${numberOf(exercise)}\n`,
     );
     return undefined;
   }

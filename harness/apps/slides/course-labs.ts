@@ -1,10 +1,10 @@
 import { existsSync } from 'node:fs';
 import { normalizePath, type Plugin } from 'vite';
 import { type Exercise, exercises } from '../../workspace/exercises/catalog.ts';
-import { hasInteractiveLab, labFileOf } from '../../workspace/exercises/lab-file.ts';
+import { hasLab, labFileOf } from '../../workspace/exercises/lab-file.ts';
 
 /**
- * The Vite plugin that gives the player all interactive labs, including an instructor's own. Each is only imported
+ * The Vite plugin that gives the player all labs, including an instructor's own. Each is only imported
  * when a slide shows it, so that a lab that throws breaks no other slide.
  */
 export function courseLabs(): Plugin {
@@ -14,9 +14,7 @@ export function courseLabs(): Plugin {
     resolveId: (source) => (source === LABS ? `\0${LABS}` : undefined),
     load(id) {
       if (id !== `\0${LABS}`) return undefined;
-      const shown = exercises().filter(
-        (each) => hasInteractiveLab(each) && existsSync(each.solution),
-      );
+      const shown = exercises().filter((each) => hasLab(each) && existsSync(each.solution));
       return `export default { ${shown.map(writeLoader).join(', ')} };`;
     },
   };

@@ -4,7 +4,7 @@ import { pathToFileURL } from 'node:url';
 import { buildPageOf } from '../../apps/playground/playground-build.ts';
 import { UserError } from '../../base/user-error.js';
 import type { Exercise } from '../../workspace/exercises/catalog.ts';
-import { hasInteractiveLab } from '../../workspace/exercises/lab-file.ts';
+import { hasLab } from '../../workspace/exercises/lab-file.ts';
 import { makeTemporaryFolder } from '../../workspace/system/temporary-folder.ts';
 import { launchBenchBrowser } from './bench-browser.ts';
 
@@ -15,9 +15,8 @@ export async function timeLabRedraws(
   print: (line: string) => void,
   exercises: readonly Exercise[],
 ): Promise<void> {
-  const withLab = exercises.filter(hasInteractiveLab);
-  if (withLab.length === 0)
-    throw new UserError('That exercise has no lab in the browser.', 'npm run bench labs');
+  const withLab = exercises.filter(hasLab);
+  if (withLab.length === 0) throw new UserError('That exercise has no lab.', 'npm run bench labs');
   const file = join(makeTemporaryFolder(), 'page.html');
   const browser = await launchBenchBrowser('labs');
   try {

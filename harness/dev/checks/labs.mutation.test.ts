@@ -12,17 +12,15 @@ import {
   rememberFacts,
 } from '../../teaching/lab/judge-question.ts';
 import { isOurs } from '../../workspace/exercises/curriculum.ts';
-import { hasInteractiveLab, labFileOf } from '../../workspace/exercises/lab-file.ts';
+import { hasLab, labFileOf } from '../../workspace/exercises/lab-file.ts';
 import { askedExercises } from './asked.ts';
 import { isSample, sampleOf } from './sample.ts';
 
 const labs = await Promise.all(
-  askedExercises
-    .filter(hasInteractiveLab)
-    .map(async (exercise): Promise<[string, InteractiveLab]> => {
-      const { interactiveLab } = await import(labFileOf(exercise));
-      return [exercise.id, interactiveLab(await import(exercise.solution))];
-    }),
+  askedExercises.filter(hasLab).map(async (exercise): Promise<[string, InteractiveLab]> => {
+    const { interactiveLab } = await import(labFileOf(exercise));
+    return [exercise.id, interactiveLab(await import(exercise.solution))];
+  }),
 );
 
 /** All settings that people can reach in a question. */

@@ -5,6 +5,7 @@ import { basename, dirname, join } from 'node:path';
 import { type Exercise, isOutage, numberOf, digitsOf } from '../../workspace/exercises/catalog.ts';
 import { listMissingFacts } from '../../workspace/exercises/facts.ts';
 import { askGitHere } from '../../workspace/exercises/git.ts';
+import { findLabFault } from '../../workspace/exercises/lab-file.ts';
 import { isTaught } from './agendas.ts';
 import { filesOf, read } from './files.ts';
 import { fixCommand } from './fix-command.ts';
@@ -25,6 +26,8 @@ export function listMissingParts(exercise: Exercise): readonly string[] {
   );
   if (exercise.question === '')
     said.push(`${lesson}: a first sentence in **bold**, right below the heading.`);
+  const labFault = findLabFault(exercise);
+  if (labFault !== undefined) said.push(labFault);
   if (isOutage(exercise)) return said;
   if (!isTaught(exercise) && lacks(deck)) return said;
   const reason = isTaught(exercise) ? 'the exercise is in an agenda' : `there's a deck, ${deck}`;

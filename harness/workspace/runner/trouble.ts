@@ -1,10 +1,15 @@
 import { findLoadError } from '../../teaching/attempt/load-exports.ts';
 import { CannotLoad } from '../../engine/checks/missing-code.ts';
 import { ToDo } from '../../teaching/attempt/todo.ts';
-import type { AttemptError } from '../../teaching/lab/lab.ts';
 import { RuleBroken } from '../../engine/simulator/rule-broken.ts';
-import { whereIn } from '../../engine/simulator/stack.ts';
+import { checkLineIn, whereIn } from '../../engine/simulator/stack.ts';
 import { RunStopped } from '../../engine/simulator/event-loop.ts';
+
+export interface AttemptError {
+  /** The number of the step that is still to do. */
+  readonly step?: string | undefined;
+  readonly sentence: string;
+}
 
 /** Turns an attempt's error into a sentence with its place, for labs and live runs, which have no story. */
 export function troubleOf(error: unknown): AttemptError {
@@ -14,6 +19,7 @@ export function troubleOf(error: unknown): AttemptError {
   if (marked !== undefined) return { sentence: `${marked[0]} (${marked[1]})` };
   if (!(error instanceof Error)) return { sentence: String(error) };
   const knows = cause instanceof CannotLoad || cause instanceof RuleBroken;
-  const where = knows ? cause.where : whereIn((cause as Error).stack);
+  const { stack } = cause as Error;
+  const where = knows ? cause.where : (whereIn(stack) ?? checkLineIn(stack));
   return { sentence: `${error.message}${where === undefined ? '' : ` (${where})`}` };
 }

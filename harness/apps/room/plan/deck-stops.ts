@@ -1,7 +1,7 @@
 // Turns a deck into stops. Most slides are one stop, but each question is its own, the exercise's slide comes with the
 // tests and the clock, and "Break it" with its game.
 import { type Exercise, tourFile } from '../../../workspace/exercises/catalog.ts';
-import { hasInteractiveLab } from '../../../workspace/exercises/lab-file.ts';
+import { hasLab } from '../../../workspace/exercises/lab-file.ts';
 import { formatAddress } from '../../playground/address.ts';
 import { readHeading, type Slide, spanOf, withoutSpan } from '../../slides/deck.ts';
 import { nameAgenda } from './agenda.ts';
@@ -154,7 +154,7 @@ function addDemonstration(stops: readonly DeckStop[], topic: TeachingTopic): rea
   const at = stops.findIndex(({ clock }) => clock === 'write') - 1;
   const [before, task, clock] = [stops[at - 1], stops[at], stops[at + 1]];
   if (!exercise || !isInCourse || !task) return stops;
-  const isLab = hasInteractiveLab(exercise) && slides[task.slide]?.text.includes('**Lab**');
+  const isLab = hasLab(exercise) && slides[task.slide]?.text.includes('**Lab**');
   const { stage, action, notes } = isLab ? LAB_DEMONSTRATION : BUILD_DEMONSTRATION;
   const said = RUN_THE_TESTS.exec(joinParagraphs(before?.notes, task.notes))?.[0];
   const minutes = (before?.minutes ?? 0) > 1 ? 1 : 0;

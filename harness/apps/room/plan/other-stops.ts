@@ -2,7 +2,7 @@
 // that are only a heading.
 import { type Exercise, numberOf } from '../../../workspace/exercises/catalog.ts';
 import { hasGame } from '../../../workspace/exercises/game.ts';
-import { hasInteractiveLab } from '../../../workspace/exercises/lab-file.ts';
+import { hasLab } from '../../../workspace/exercises/lab-file.ts';
 import { outageIn } from '../../../workspace/exercises/outage.ts';
 import { formatAddress } from '../../playground/address.ts';
 import { type AgendaRow, formatTime, nameAgenda } from './agenda.ts';
@@ -132,7 +132,7 @@ export function draftOutage(outage: Exercise, chapter: string, guide = ''): Draf
 
 /** An exercise's lab, if it has one for the browser. */
 export function draftLab({ exercise, title, isInCourse }: TeachingTopic): readonly DraftStop[] {
-  if (!exercise || !isInCourse || !hasInteractiveLab(exercise)) return [];
+  if (!exercise || !isInCourse || !hasLab(exercise)) return [];
   return [
     {
       id: `${exercise.id}/lab`,

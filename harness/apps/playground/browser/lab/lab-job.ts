@@ -19,7 +19,7 @@ import {
   rememberFacts,
 } from '../../../../teaching/lab/judge-question.ts';
 import { moveCloseUp } from '../../../../teaching/lab/lab-timeline.ts';
-import { loadCompiledLab } from '../../load-compiled-lab.ts';
+import { loadCompiledLab } from '../../../../teaching/lab/load-compiled-lab.ts';
 
 export interface PageLabJob {
   readonly lab: CompiledTests;
@@ -84,7 +84,7 @@ async function load({ lab: script, attempt, names }: PageLabJob, evaluate: Evalu
   const exported = exportsOf(attempt, evaluate);
   // In place of a missing export, this has one that says so when it's used.
   const required = await loadExports(async () => exported, names, attempt.path);
-  const defined = loadCompiledLab(script, { ...exported, ...required }, evaluate);
+  const defined = loadCompiledLab(script, { ...exported, ...required }, evaluate)();
   const lab: InteractiveLab = {
     ...defined,
     run(settings, seed) {
