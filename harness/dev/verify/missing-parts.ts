@@ -2,7 +2,13 @@
 // and `npm run verify NN -- --fix` starts the missing files from a working example.
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import { type Exercise, isOutage, numberOf, digitsOf } from '../../workspace/exercises/catalog.ts';
+import {
+  type Exercise,
+  findMisplacement,
+  isOutage,
+  numberOf,
+  digitsOf,
+} from '../../workspace/exercises/catalog.ts';
 import { listMissingFacts } from '../../workspace/exercises/facts.ts';
 import { askGitHere } from '../../workspace/exercises/git.ts';
 import { findLabFault } from '../../workspace/exercises/lab-file.ts';
@@ -13,6 +19,8 @@ import { ROOT } from '../../workspace/system/paths.js';
 
 /** Everything that somebody has to write before the tests of an exercise mean anything, a sentence each. */
 export function listMissingParts(exercise: Exercise): readonly string[] {
+  const misplacement = findMisplacement(exercise);
+  if (misplacement !== undefined) return [misplacement];
   const { lesson, notes, deck } = filesOf(exercise);
   const said = neededBy(exercise).flatMap(({ file, what }) => {
     if (!lacks(file)) return [];
@@ -45,6 +53,7 @@ export function listMissingParts(exercise: Exercise): readonly string[] {
 /** What to do about the missing parts. `--fix` only starts the files that have an example. */
 export function adviseOnMissingParts(exercise: Exercise): string {
   const command = fixCommand(exercise);
+  if (findMisplacement(exercise) !== undefined) return `move it, then ${command}`;
   return listUnwritten(exercise).length > 0 ? command : `add that yourself, then ${command}`;
 }
 
@@ -58,6 +67,7 @@ function listUnwritten(exercise: Exercise) {
  * @returns those files
  */
 export function scaffoldExercise(exercise: Exercise): readonly string[] {
+  if (findMisplacement(exercise) !== undefined) return [];
   const name = basename(exercise.file, '.ts');
   const parts = listUnwritten(exercise);
   // An exercise needn't have this file, but the example's test file imports it.

@@ -88,9 +88,6 @@ test.each([
   ['', 'exercises/outages/chatgpt/chatgpt.ts'],
   ['', 'outages/chatgpt'],
   ['exercises/outages/chatgpt', '.'],
-  // As in release 811bf451.
-  ['', 'exercises/chatgpt'],
-  ['', 'exercises/chatgpt/chatgpt.ts'],
 ])('in ./%s, %s names the outage', (folder, query) => {
   vi.stubEnv('INIT_CWD', join(ROOT, folder));
   expect(findExercise(query).folder).toBe('exercises/outages/chatgpt');
