@@ -6,8 +6,7 @@ import { type PlacedSlip, slipLines } from '../verify/slip-places.ts';
 
 /**
  * Fails the test if an exercise has slips, which are mistakes in its checks. An instructor's exercise only gets
- * warnings if its slips are all tolerated, or if its lesson lacks the line `slips: fail`, as one written for an older
- * release does.
+ * warnings if its slips are all tolerated, or if its lesson lacks the line `slips: fail`.
  */
 export async function expectNoSlips(
   exercise: Exercise,

@@ -1,4 +1,4 @@
-// A sweep is a test that repeats one check for each release, deck, game or exercise. In CI, slow sweeps only take a
+// A sweep is a test that repeats one check for each deck, game or exercise. In CI, slow sweeps only take a
 // sample. That sample is always the same, because CI doesn't know what has changed, and a result has to be repeatable.
 
 /** Whether this is `npm run verify -- --ci`. */

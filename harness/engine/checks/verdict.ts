@@ -186,8 +186,7 @@ export function failsWithChart(
  * under test has behaved differently from what the table expects.
  */
 export class BadSchedule extends Error {
-  /** This name is part of a release, so it stays, although it differs from the class's. */
-  override readonly name = 'BadFigure';
+  override readonly name = 'BadSchedule';
   /** Why the row can't be played, in the words of the protocol, for whoever wrote that row. */
   readonly why: string;
   readonly trace?: Trace | undefined;

@@ -60,8 +60,7 @@ export type FaultKind = Fault['kind'];
 
 /**
  * The kinds of faults that a search may draw. 'hang' and 'gateway' are stored as a 'lose' with a symptom, and
- * 'database-restart' as an orderly 'crash'. They aren't kinds of `Fault`, because released code may switch over all
- * of those.
+ * 'database-restart' as an orderly 'crash'. So they aren't kinds of `Fault`.
  */
 export type DrawnKind = FaultKind | ConnectionFaultName;
 
