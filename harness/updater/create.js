@@ -1,7 +1,7 @@
 #!/usr/bin/env node
 // @ts-check
 // The program that npx runs. It makes a folder with the kata, installs the packages, and shows the exercises. In a kata
-// that exists, it runs an update instead, which also helps checkouts that are too old to have `npm run update`.
+// that exists, it runs an update instead, which helps if the checkout's own updater fails.
 import { spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';

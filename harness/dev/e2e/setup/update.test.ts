@@ -195,7 +195,7 @@ describe.skipIf(process.platform === 'win32')('npx', () => {
     expectUpdated(checkout);
   });
 
-  test("makes a kata with the manual's line for git, and updates a checkout that has no such command", () => {
+  test("makes a kata with the manual's line for git, and updates a checkout with that line, too", () => {
     const [, options = ''] =
       /^npx (.*) git\+/m.exec(readFileSync(join(ROOT, 'docs/reference.md'), 'utf8')) ?? [];
     const args = [...options.split(' '), `git+${pathToFileURL(ours.root).href}`];
