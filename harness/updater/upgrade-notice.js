@@ -1,28 +1,28 @@
 // @ts-check
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { gitKnows } from '../base/git.js';
+import { commitsBeforeUpdates, textOf } from './update-log.js';
 
 /**
- * Points to the page on upgrading, once after each update that has changed the version. An update is carried out by
- * the older version's code, so the only record that every release leaves is its entry in git's reflog.
+ * Points to the upgrade steps in the changelog, once after each update that has changed the version.
  *
  * @returns {string[]} one sentence, or none
  */
 export function upgradeNotice(/** @type {string} */ root) {
-  const updates = [...textOf(join(root, '.git/logs/HEAD')).matchAll(UPDATE_IN_REFLOG)];
+  const updates = commitsBeforeUpdates(root);
   const noticedFile = join(root, NOTICED);
   const noticed = textOf(noticedFile);
   const now = readKataVersion(root);
   if (updates.length === 0 || now === undefined || noticed === now) return [];
-  const versionsBefore = updates.map(([, commit]) =>
+  const versionsBefore = updates.map((commit) =>
     versionIn(gitKnows(root, 'show', `${commit}:package.json`) ?? ''),
   );
   const before = versionsBefore.findLast((each) => each !== undefined && each !== now);
   mkdirSync(dirname(noticedFile), { recursive: true });
   writeFileSync(noticedFile, now);
   if (before === undefined) return [];
-  return [`You had version ${before}, and now have ${now}. What to check: docs/upgrading.md`];
+  return [`You had version ${before}, and now have ${now}. What to check: CHANGELOG.md`];
 }
 
 /** The version of the kata in a checkout, such as `0.15.0`. */
@@ -35,11 +35,5 @@ function versionIn(/** @type {string} */ packageJson) {
   return /"version": "(.+?)"/.exec(packageJson)?.[1];
 }
 
-function textOf(/** @type {string} */ file) {
-  return existsSync(file) ? readFileSync(file, 'utf8') : '';
-}
-
-/** An update's line in the reflog. The group captures the commit before the update. */
-const UPDATE_IN_REFLOG = /^(\w+) .*\tnpm run update$/gm;
 /** The file with the version for which the notice was last given. */
 const NOTICED = '.kata/noticed-version';

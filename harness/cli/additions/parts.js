@@ -19,7 +19,7 @@ import { KINDS } from '../../workspace/exercises/guarantee-calls.js';
  * @property {readonly Part[]} items The arguments of an `example`, or the entries of `mistakes`
  * @property {Node | undefined} points The value of `points` among a guarantee's options
  * @property {readonly string[][]} edits What an entry of `mistakes` replaces, and by what
- * @property {{ source: string, name: string | undefined }} [from] What it takes from another file
+ * @property {{ source: string, name: string | undefined, isType?: boolean }} [from] What it takes from another file
  */
 
 /** @returns {Part[]} @throws if the text isn't TypeScript */
@@ -35,17 +35,6 @@ export function parseParts(/** @type {string} */ text) {
       ...specifierOf(text, node, each),
     }));
   });
-}
-
-/** Whether a file may export a name. With `export *`, it may export any. */
-export function mayExport(/** @type {string} */ text, /** @type {string} */ name) {
-  return statementsOf(text).some(
-    (node) =>
-      node.type === 'ExportAllDeclaration' ||
-      (node.type === 'ExportNamedDeclaration' &&
-        (declaredBy(node).includes(name) ||
-          node.specifiers.some((/** @type {Node} */ each) => each.exported.name === name))),
-  );
 }
 
 function statementsOf(/** @type {string} */ text) {
@@ -97,7 +86,7 @@ function editsIn(/** @type {Node | undefined} */ list) {
 function specifierOf(
   /** @type {string} */ text,
   /** @type {Node} */ statement,
-  /** @type {Node} */ { start, end, local, imported, exported },
+  /** @type {Node} */ { start, end, local, imported, exported, importKind },
 ) {
   const source = statement.source.value;
   const name = exported ? local.name : imported?.name;
@@ -112,7 +101,7 @@ function specifierOf(
     id,
     declares: exported ? [] : [local.name],
     uses: [],
-    from: { source, name },
+    from: { source, name, isType: kind !== '' || importKind === 'type' },
   };
 }
 
