@@ -25,8 +25,11 @@ export function withoutOwnTests(): Plugin {
       if (found.every(isAwait) && !/['"]vitest['"]/.test(code)) return undefined;
       const text = new MagicString(code).append("\nimport { it as $it } from 'vitest';");
       const parts = found.flatMap((part) => openGroups(text, part, names));
-      for (const { type, start, end } of parts)
-        text.overwrite(start, end, type === 'ForOfStatement' ? '$it();' : '$it()');
+      for (const { type, start, end } of parts) {
+        // The line breaks stay, so that a message about an import below has the right line.
+        const call = `$it(${code.slice(start, end).replaceAll(/.+/g, '')})`;
+        text.overwrite(start, end, type === 'ForOfStatement' ? `${call};` : call);
+      }
       if (parts.length > 0) guardSetup(text, program);
       return { code: text.toString(), map: text.generateMap({ hires: 'boundary', source: id }) };
     },
