@@ -21,6 +21,7 @@ import { REMARKS, runGradingJob } from '../run-job.ts';
 import { lineError } from '../sheet.ts';
 import { allowOptions, columnsFor, openAssignment, type OpenAssignment } from './folder.ts';
 import { saveVerdicts, useSavedVerdicts } from './saved-verdicts.ts';
+import { takeOverStoredFiles } from './take-over/take-over.ts';
 import { updateMarksTable } from './update-table.ts';
 
 /** Returns whether every mark is settled. @throws UserError if one of the folder's files is wrong */
@@ -28,11 +29,12 @@ export async function gradeAssignment(typed: string, given: GradeOptions): Promi
   allowOptions(given, given.part ? ['part'] : ['overwrite', 'json', 'semicolons', 'showPrivate'], [
     typed,
   ]);
-  const assignment = openAssignment(typed);
+  const opened = openAssignment(typed);
+  const delimiter = given.semicolons ? ';' : (opened.table.delimiter ?? ',');
+  const assignment = takeOverStoredFiles(opened, delimiter) ? openAssignment(typed) : opened;
   const { paths, table } = assignment;
   REMARKS.say(describeSettings(assignment));
   if (given.part) return judgePart(assignment, given.part);
-  const delimiter = given.semicolons ? ';' : (table.delimiter ?? ',');
   const job = withOutputs(assignment, { ...given, semicolons: delimiter === ';' });
   useSavedVerdicts(assignment);
   return runGradingJob(job, {

@@ -10,6 +10,7 @@ import { peopleCalled } from '../roster/typed-names.ts';
 import { rowsIn, type SheetRow } from '../sheet.ts';
 import { findHeader, type MarksRow, type MarksTable, namedCells, unsigned } from './marks-table.ts';
 import { isSameCell } from './misplaced-numbers.ts';
+import { readTakenOver } from './take-over/stored-files.ts';
 import type { CurrentVersion } from './versions.ts';
 
 export interface OtherTable {
@@ -31,7 +32,9 @@ export function findOtherTables(table: MarksTable): readonly OtherTable[] {
   const folder = dirname(table.file);
   const items = itemsIn(itemAt(resolve(workingDirectory(), folder)));
   const own = items.find(({ name }) => name.toLowerCase() === basename(table.file));
+  const takenOver = readTakenOver(folder).files;
   return items.flatMap((item): OtherTable[] => {
+    if (takenOver.includes(item.name)) return [];
     // Excel's lock files begin with ~$.
     if (item === own || !SPREADSHEET.test(item.name) || item.name.startsWith('~$')) return [];
     const file = join(folder, item.name);

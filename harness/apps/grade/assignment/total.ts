@@ -1,5 +1,5 @@
 // Adds up several assignments. Each is graded afresh from its folder, and nothing in those folders is written.
-import { basename, resolve } from 'node:path';
+import { basename, join, resolve } from 'node:path';
 import { oncePerCommand, print } from '../../../base/invocation.js';
 import { UserError } from '../../../base/user-error.js';
 import { spreadsheet } from '../../../engine/text/csv.ts';
@@ -17,6 +17,7 @@ import { checkOutputs, liesIn, realPathOf } from '../reports/outputs.ts';
 import { REMARKS } from '../run-job.ts';
 import { allowOptions, openAssignment, type OpenAssignment } from './folder.ts';
 import { useSavedVerdicts } from './saved-verdicts.ts';
+import { findStoredFiles } from './take-over/stored-files.ts';
 
 interface GradedAssignment {
   readonly assignment: OpenAssignment;
@@ -39,6 +40,14 @@ export async function gradeTotal(
       'give --csv a file outside of those',
     );
   checkOutputs([], options);
+  for (const { paths } of assignments) {
+    const [stored] = findStoredFiles(paths.folder);
+    if (stored)
+      throw new UserError(
+        `The decisions in ${join(paths.folder, stored)} only count once you've graded that assignment alone.`,
+        `npm run grade ${formatPath(paths.settings)}`,
+      );
+  }
   const all: GradedAssignment[] = [];
   for (const assignment of assignments) all.push(await gradeOne(assignment));
 

@@ -19,7 +19,10 @@ export interface CurrentVersion {
 }
 
 /** In the order of the class list. A hand-in that fits nobody on that list has none. */
-export function listCurrentVersions({ people, asked }: FoundClass): readonly CurrentVersion[] {
+export function listCurrentVersions({
+  people,
+  asked,
+}: Pick<FoundClass, 'people' | 'asked'>): readonly CurrentVersion[] {
   const listed = people.filter(({ aliases }) => aliases);
   return (listed.length > 0 ? listed : people).flatMap((person) =>
     [...asked].flatMap(([filesKey, subject]) => {

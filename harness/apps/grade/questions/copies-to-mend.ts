@@ -17,7 +17,7 @@ export interface Candidate {
 
 /** Copies the files of the question with this key. Returns their folder, or '' if there are none. */
 export function copyFiles(sheet: string, key: string, files: readonly Candidate[]): string {
-  const folder = folderOf(sheet, key);
+  const folder = folderOfCopies(sheet, key);
   for (const [nth, { way, read }] of files.entries()) {
     const content = read();
     const name = basename(way.at(-1) ?? '').replaceAll(/[^\p{L}\p{N}.-]+/gu, '_');
@@ -34,7 +34,7 @@ export function changedCopies(
   key: string,
   originals: readonly Candidate[],
 ): readonly Candidate[] {
-  const folder = folderOf(sheet, key);
+  const folder = folderOfCopies(sheet, key);
   const names = tryToGet(() => readdirSync(resolve(workingDirectory(), folder))) ?? [];
   return names.toSorted().flatMap((name) => {
     const content = tryToGet(() => readFileSync(resolve(workingDirectory(), folder, name)));
@@ -43,6 +43,7 @@ export function changedCopies(
   });
 }
 
-function folderOf(sheet: string, key: string): string {
+/** The folder beside a table that has the files of the question with this key. */
+export function folderOfCopies(sheet: string, key: string): string {
   return join(`${sheet.replace(/\.csv$/i, '')}-files`, key);
 }

@@ -112,17 +112,46 @@ export async function regradeAssignment(fixture: string, folder: string) {
   // Otherwise, a run that writes no upload would go unnoticed.
   remove(join(checkout.root, folder, 'results/upload.csv'));
   const { exitCode } = await checkout.told('grade', `${folder}/assignment.txt`);
-  const readColumns = (file: string, titles: readonly string[]) =>
-    parse<Record<string, string>>(checkout.read(folder, file), { bom: true, columns: true }).map(
-      (row) => titles.map((title) => row[title]),
-    );
   return {
     exitCode,
     recorded: marks.flatMap(({ output, student, mark }) =>
       output === 'gradebook' ? [[student, mark]] : [],
     ),
     column: lastRun?.column,
-    decisions: readColumns('marks.csv', ['person', 'mark', 'penalty', 'score', 'comment']),
-    upload: readColumns('results/upload.csv', ['Student', lastRun?.column ?? '']),
+    decisions: readColumns(`${folder}/marks.csv`, [
+      'person',
+      'mark',
+      'penalty',
+      'score',
+      'comment',
+    ]),
+    upload: readColumns(`${folder}/results/upload.csv`, ['Student', lastRun?.column ?? '']),
   };
+}
+
+/** Makes an assignment of a folder with a questions file, by naming its exercise, and grades that. */
+export async function takeOverQuestions(fixture: string, folder: string, exercise: string) {
+  const stored = readTexts(fixture);
+  unpack({ ...stored, [`${folder}/assignment.txt`]: exercise });
+  const { exitCode } = await checkout.told('grade', `${folder}/assignment.txt`);
+  return {
+    exitCode,
+    changedFiles: Object.keys(stored).filter((path) => checkout.read(path) !== stored[path]),
+    settings: checkout.read(folder, 'assignment.txt'),
+    decisions: readColumns(`${folder}/marks.csv`, ['person', 'mark', 'score', 'comment']),
+    keptPapers: ['sheets.html', 'key.html'].filter(
+      (page) =>
+        checkout.read(folder, `quiz-${exercise}`, page) === stored[`${folder}/quiz/${page}`],
+    ),
+    recorded: readRecord(join(checkout.root, folder, 'results/record.json')).marks.flatMap(
+      ({ output, student, mark }) => (output === 'gradebook' ? [[student, mark]] : []),
+    ),
+    upload: readColumns(`${folder}/results/upload.csv`, ['Student', 'Week 1 (501)']),
+  };
+}
+
+function readColumns(file: string, titles: readonly string[]) {
+  return parse<Record<string, string>>(checkout.read(file), { bom: true, columns: true }).map(
+    (row) => titles.map((title) => row[title]),
+  );
 }

@@ -9,6 +9,7 @@ import {
   openProgress,
   openRoom,
   replayFailure,
+  takeOverQuestions,
 } from './open-files.ts';
 import { openKeptRun } from './open-kept-run.ts';
 import { openBreakItLink, openCatchLink, openLabLink, openSharedLink } from './open-links.ts';
@@ -205,6 +206,30 @@ const OF_0_15_0: readonly Row[] = [
         ['Kim, Bob', '100'],
         ['Diaz, Cleo', '90'],
         ['Roy, Dan', '0'],
+      ],
+    },
+  ],
+  [
+    'a questions file with its corrections and its quiz',
+    () => takeOverQuestions('0.15.0/questions.json', 'week-2', '00'),
+    {
+      exitCode: 0,
+      changedFiles: [],
+      settings: '00 score=quiz of=90 share=40%\nseed=4711\ncap=50\ncolumn=Week 1\n',
+      decisions: [
+        ['Kim, Bob', 'B', 'excused', 'A brace was missing.'],
+        ['Lee, Ada', '85', '45', 'Only a slip.'],
+      ],
+      keptPapers: ['sheets.html', 'key.html'],
+      recorded: [
+        ['101', 85],
+        ['101', 71],
+        ['102', 100],
+      ],
+      upload: [
+        ['Points Possible', '100'],
+        ['Lee, Ada', '71'],
+        ['Kim, Bob', '100'],
       ],
     },
   ],
