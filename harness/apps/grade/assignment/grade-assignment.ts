@@ -88,12 +88,11 @@ function withOutputs(assignment: OpenAssignment, given: GradeOptions): GradingJo
     ...given,
     ...job.options,
     assignment: findColumn(assignment),
-    sparesOtherMarks: true,
     gradebook: hasUpload ? paths.upload : undefined,
     csv: paths.grades,
     feedback: paths.feedback,
   };
-  const gradebook = hasUpload ? gradebookFor(job.roster, options) : undefined;
+  const gradebook = job.roster && hasUpload ? gradebookFor(job.roster, options) : undefined;
   return {
     ...job,
     options,
@@ -138,14 +137,14 @@ async function writeQuizzes(
       .filter(({ questions }) => !questions?.some(isAboutFile));
     // Only a paper quiz has a scale without a name.
     if (scale === undefined || scale.name !== undefined || waiting.length === 0) continue;
-    const quiz = await writeQuiz(job, waiting, sourcesIn(job, graded), {
+    const hasAllSheets = await writeQuiz(job, waiting, sourcesIn(job, graded), {
       folder: join(paths.folder, `quiz-${numberOf(exercise)}`),
       exercise,
       // Printed sheets are kept as they are, so their secret needn't be.
       secret: randomBytes(16).toString('hex'),
-      aboutMarks: `Enter the scores in ${paths.marks}.`,
+      marks: paths.marks,
     });
-    isComplete &&= quiz?.isComplete === true;
+    isComplete &&= hasAllSheets;
   }
   return isComplete;
 }

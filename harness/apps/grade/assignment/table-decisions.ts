@@ -45,8 +45,7 @@ export function decisionsIn(
       .map(([key, [row]]) => [key, chosenInRow(row!)!]),
   );
   return {
-    tables: [table.file],
-    keepsQuestions: true,
+    table: table.file,
     answers,
     read: (found) => decide(table, settings, evidence, found),
   };
@@ -103,12 +102,12 @@ function decide(
     ...versions.flatMap((it) => doubtMisplacedNumbers(file, keyed, it, record)),
     ...otherTables.flatMap((other) => doubtOtherTable(other, file, versions)),
   ];
-  const scores = settings.exercises.flatMap(({ exercise: { id }, scale }) =>
-    scale ? { file, scale, exercises: [id], rows: all.map(scoreOf) } : [],
+  const scales = new Map(
+    settings.exercises.flatMap(({ exercise, scale }) => (scale ? [[exercise.id, scale]] : [])),
   );
   return {
     corrections: all.map((it) => correctionOf(it, groupOf(it))),
-    scores,
+    scales,
     doubts: [...doubts, ...misplaced],
   };
 }
@@ -174,26 +173,12 @@ function correctionOf(version: DecidedVersion, group: readonly DecidedVersion[])
   // If a question's candidate A is no attempt at all, choosing it gives 0.
   const isZero = subject.isMissing && rowsOf(group).some((row) => chosenInRow(row)?.index === 0);
   return {
-    line: entries[0]?.row.line ?? 0,
     checkout: person.checkout,
     id: exercise.id,
     points: typeof mark === 'number' ? mark : isZero ? 0 : undefined,
     penalty: cellOf(version, 'penalty'),
+    score: cellOf(version, 'score'),
     comment: [...new Set(entries.flatMap(({ row }) => row.comment || []))].join(' ') || undefined,
-  };
-}
-
-function scoreOf(version: DecidedVersion): Correction {
-  const { line, checkout, id } = correctionOf(version, []);
-  const score = cellOf(version, 'score');
-  const isExcused = score === 'excused';
-  return {
-    line,
-    checkout,
-    id,
-    points: isExcused ? undefined : score,
-    isExcused,
-    comment: undefined,
   };
 }
 

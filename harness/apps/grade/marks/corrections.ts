@@ -21,17 +21,12 @@ export function applyCorrections(
   cap = 100,
   weights?: ReadonlyMap<string, number>,
 ): Graded {
-  const all = corrections.filter(({ checkout }) => checkout === person.checkout);
-  const own = all.filter(({ outdated }) => !outdated);
+  const own = corrections.filter(({ checkout }) => checkout === person.checkout);
   const exercises = person.exercises.map((tested): ExerciseGrade => {
-    const rows = own.filter(({ id }) => id === tested.id);
-    // A row that only has a comment mustn't hide another one's mark.
-    const points = rows.find((row) => row.points !== undefined)?.points;
-    const comment = rows[0]?.comment ?? tested.comment;
+    const { points, comment = tested.comment } = own.find(({ id }) => id === tested.id) ?? {};
     const grade = { ...tested, comment, weight: weights?.get(tested.id) ?? tested.weight };
-    // Saved results may have been changed before.
-    const { from = grade.points } = grade.changed ?? {};
     if (points !== undefined) {
+      const from = grade.points;
       const why = [
         ...reasonsOfTests(grade),
         `The tests gave ${from}, and the instructor has corrected that to ${points}.`,
@@ -40,12 +35,7 @@ export function applyCorrections(
     }
     return withCourseCap(grade, cap);
   });
-  const askedAgain = all.flatMap(({ id, outdated }) =>
-    outdated ? { text: outdated, exercise: id } : [],
-  );
-  const questions =
-    askedAgain.length > 0 ? [...(person.questions ?? []), ...askedAgain] : person.questions;
-  return { ...person, ...sumOf(exercises), questions };
+  return { ...person, ...sumOf(exercises) };
 }
 
 /** Takes the penalties off a grade whose scores have been counted. Saved results keep the penalties that they have. */

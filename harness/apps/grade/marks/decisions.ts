@@ -1,5 +1,5 @@
 // What the instructor has decided about an assignment's marks, in the form in which grade-class.ts applies it. It comes
-// from the assignment's marks.csv, or from the tables of older command lines.
+// from the assignment's marks.csv.
 import type { Exercise } from '../../../workspace/exercises/catalog.ts';
 import { guaranteeTable } from '../../../workspace/exercises/guarantee-table.ts';
 import type { Checkout } from '../hand-ins/checkouts.ts';
@@ -11,12 +11,10 @@ import type { QuestionRow } from '../questions/question-rows.ts';
 import type { LastRun } from '../record/last-run.ts';
 import type { NamedPerson } from '../roster/typed-names.ts';
 
-/** The instructor's tables. They're read in two steps, because the answers decide whose hand-ins there are. */
+/** The instructor's table. It's read in two steps, because the answers decide whose hand-ins there are. */
 export interface Decisions extends AnswerKeys {
-  /** Whether the run writes its open questions into a table. */
-  readonly keepsQuestions: boolean;
   readonly answers: ChosenCandidates;
-  /** @throws UserError with the file and the line, if a table is wrong. That's before any hand-in is judged */
+  /** @throws UserError with the file and the line, if the table is wrong. That's before any hand-in is judged */
   read(found: FoundClass): DecidedMarks;
   /** Compares the run with the last one, if there's a record of that. */
   compare?(judged: JudgedClass): Comparison;
@@ -61,13 +59,13 @@ export interface FoundClass {
 
 export interface DecidedMarks {
   readonly corrections: readonly Correction[];
-  readonly scores: readonly ScoreSheet[];
+  /** How a score counts, by the id of each exercise in which everybody needs one. */
+  readonly scales: ReadonlyMap<string, ScoreScale>;
   readonly doubts: readonly DoubtedDecision[];
 }
 
 /** The instructor's last word on one exercise of one person. */
 export interface Correction {
-  readonly line: number;
   readonly checkout: string;
   readonly id: string;
   /** Undefined leaves the mark as it is. */
@@ -75,19 +73,8 @@ export interface Correction {
   /** The points that come off in the end. */
   readonly penalty?: number | undefined;
   readonly comment: string | undefined;
-  /** If it's about files that have changed since: the question that it raises instead of counting. */
-  readonly outdated?: string;
-  /** Whether the row says `excused` in place of a score. */
-  readonly isExcused?: boolean;
-}
-
-/** The rows that are filled in, in one table of scores. */
-export interface ScoreSheet {
-  readonly file: string;
-  readonly scale: ScoreScale;
-  /** The ids of the exercises in which everybody needs a score. */
-  readonly exercises: readonly string[];
-  readonly rows: readonly Correction[];
+  /** A mark from outside the tests. Undefined until it's entered. */
+  readonly score?: number | 'excused' | undefined;
 }
 
 /** A mark that's withheld until the instructor mends their table, as when two rows disagree. */
@@ -103,10 +90,8 @@ export interface DoubtedDecision {
 }
 
 export const NO_DECISIONS: Decisions = {
-  tables: [],
-  keepsQuestions: false,
   answers: new Map(),
-  read: () => ({ corrections: [], scores: [], doubts: [] }),
+  read: () => ({ corrections: [], scales: new Map(), doubts: [] }),
 };
 
 /** The most points that an exercise can give. */

@@ -8,13 +8,12 @@ import {
   type Graded,
   hasMark,
   isThere,
-  type QuizGrade,
   type ScoreScale,
   sumOf,
 } from '../judging/grade-checkout.ts';
-import type { ScoreSheet } from './decisions.ts';
+import type { DecidedMarks } from './decisions.ts';
 
-/** Takes the quizzes out of a saved grade's points and questions, so that its code's marks can be corrected or capped. */
+/** Takes the quizzes out of a saved grade's points and questions, so that its code's marks can be capped. */
 export function uncountQuizzes(person: Graded): Graded {
   const exercises = person.exercises.map((grade) => ({ ...grade, points: codePointsOf(grade) }));
   const questions = person.questions?.filter(({ isAboutQuiz }) => !isAboutQuiz);
@@ -22,12 +21,18 @@ export function uncountQuizzes(person: Graded): Graded {
 }
 
 /** Counts the quizzes in a grade whose points are the code's alone, and asks about each score that's missing. */
-export function countQuizzes(person: Graded, sheets: readonly ScoreSheet[]): Graded {
+export function countQuizzes(
+  person: Graded,
+  { corrections, scales }: DecidedMarks,
+  file = 'the table of marks',
+): Graded {
   const questions: GradingQuestion[] = [...(person.questions ?? [])];
   const exercises = person.exercises.map((grade): ExerciseGrade => {
     const { id, points: codePoints, of } = grade;
-    // Saved results keep their score, unless the file is given again.
-    const { quiz = grade.quiz, file = 'its file' } = findScore(sheets, person, id) ?? {};
+    const scale = scales.get(id);
+    const entered = corrections.find((it) => it.checkout === person.checkout && it.id === id);
+    // Saved results keep their score.
+    const quiz = scale ? { score: entered?.score, ...scale } : grade.quiz;
     if (quiz === undefined) return grade;
     const { score, weight } = quiz;
     const isScored = typeof score === 'number';
@@ -49,23 +54,6 @@ export function countQuizzes(person: Graded, sheets: readonly ScoreSheet[]): Gra
     return { ...grade, points: Number(points.toFixed(2)), quiz: { ...quiz, codePoints } };
   });
   return { ...person, ...sumOf(exercises), questions };
-}
-
-/** Somebody's entry for an exercise, which may be empty. Undefined if the exercise has no quiz. */
-function findScore(
-  sheets: readonly ScoreSheet[],
-  { checkout }: Graded,
-  id: string,
-): { readonly file: string; readonly quiz: Omit<QuizGrade, 'codePoints'> } | undefined {
-  const entries = sheets
-    .filter(({ exercises }) => exercises.includes(id))
-    .map(({ file, scale, rows }) => {
-      const { points, isExcused, comment } =
-        rows.find((row) => row.checkout === checkout && row.id === id) ?? {};
-      const score = isExcused ? ('excused' as const) : points;
-      return { file, quiz: { score, ...scale, comment } };
-    });
-  return entries.find(({ quiz }) => quiz.score !== undefined) ?? entries[0];
 }
 
 /** What the reports call a score: `quiz`, or the name that the instructor gave it. */

@@ -23,7 +23,7 @@ import { nameGradedFile, type OtherFile } from '../hand-ins/left-out.ts';
 import { groupedBy } from '../hand-ins/work.ts';
 
 /** All files that may be one person's attempt at an exercise. */
-export interface CandidateFiles {
+interface CandidateFiles {
   /** The name of the person who has these files. */
   readonly name: string;
   /** Their id on the class list, or else their name. */
@@ -43,10 +43,10 @@ export interface CandidateChoice extends CandidateFiles {
   readonly rivals: readonly Candidate[];
 }
 
-/** How the instructor's tables refer to somebody's files. */
+/** How the instructor's table refers to somebody's files. */
 export interface AnswerKeys {
-  /** The tables as they were typed. Mended copies lie beside them. */
-  readonly tables: readonly string[];
+  /** The table that gets the open questions, and beside which mended copies lie. A quick look has none. */
+  readonly table?: string;
   /** Default: `versionKey`. */
   readonly keyOf?: (files: CandidateFiles) => string;
 }
@@ -55,7 +55,7 @@ export interface AnswerKeys {
 export function choicesOf(
   { name, id, group, folder, filesFor }: Checkout,
   exercises: readonly Exercise[],
-  { tables, keyOf = versionKey }: AnswerKeys,
+  { table, keyOf = versionKey }: AnswerKeys,
 ): readonly CandidateChoice[] {
   const contents = new Map<OtherFile['item'], Buffer | undefined>();
   const contentOf = (item: OtherFile['item']) => {
@@ -75,7 +75,7 @@ export function choicesOf(
     const choice = { name, student: id || name, owner, exercise, counted, others: candidates };
     const key = keyOf(choice);
     const originals = [...(counted ? [counted] : []), ...candidates];
-    const mended = tables.flatMap((table) => changedCopies(table, key, originals));
+    const mended = table ? changedCopies(table, key, originals) : [];
     const rivals = [candidates, mended].flatMap((files) =>
       files.filter(mayBeCode).slice(0, MAX_RIVALS),
     );

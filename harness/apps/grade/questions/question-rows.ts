@@ -40,7 +40,6 @@ export interface QuestionRow {
   readonly question: string;
   /** A line for each, which begins with its letter if it can be chosen. */
   readonly candidates: readonly string[];
-  readonly hasMendedCopy?: boolean;
   /** They're copied next to the file. */
   readonly files: readonly Candidate[];
 }
@@ -175,7 +174,6 @@ function choiceRow({ person, choice, questions, grades }: OpenChoice): QuestionR
       ...(needsMending && !hasMendedCopy ? [offer] : []),
       ...documents.map(({ way }) => `not judged: ${joinWay(way)}`),
     ],
-    hasMendedCopy,
     files,
   };
 }

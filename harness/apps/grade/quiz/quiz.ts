@@ -15,12 +15,7 @@ import { mapOnAllCores } from '../../../workspace/system/all-cores.ts';
 import { save } from '../../../workspace/system/save.ts';
 import { tryToGet } from '../../../workspace/system/try-to-get.ts';
 import type { GradingJob } from '../job.ts';
-import {
-  couldNotRun,
-  type ExerciseGrade,
-  type Graded,
-  isThere,
-} from '../judging/grade-checkout.ts';
+import { couldNotRun, type ExerciseGrade, type Graded } from '../judging/grade-checkout.ts';
 import { keyPage, renderQuizKey } from './key.ts';
 import { PAPER_FILES, readPrintedPapers } from './printed.ts';
 import { type Paper, renderQuizSheet, sheetsPage } from './sheets.ts';
@@ -30,39 +25,36 @@ export interface QuizFolder {
   readonly folder: string;
   readonly exercise: Exercise;
   /** Chooses the questions. Without it, students could make their own sheet and its key at home. */
-  readonly secret: string | undefined;
-  /** A sentence that says where the scores go. */
-  readonly aboutMarks: string;
+  readonly secret: string;
+  /** The table in which the instructor enters the scores. */
+  readonly marks: string;
 }
 
 /**
- * Makes a quiz for everybody who has handed in the exercise, and has no sheet about that file yet.
+ * Makes a quiz for each of these people who has no sheet about their file yet. All of them have handed in the exercise.
  *
  * @param sources Where each checkout's attempts are, by its `checkout`. Undefined stands for this one.
- * @returns those who have a sheet, and whether that's all of them. Undefined if there's no quiz
+ * @returns whether all of them have a sheet
  */
 export async function writeQuiz(
   { options: { seed }, say, list }: GradingJob,
   all: readonly Graded[],
   sources: ReadonlyMap<string, string | undefined>,
-  { folder: typed, exercise, secret, aboutMarks }: QuizFolder,
-): Promise<{ readonly sitting: readonly Graded[]; readonly isComplete: boolean } | undefined> {
+  { folder: typed, exercise, secret, marks }: QuizFolder,
+): Promise<boolean> {
   const people = all.map((each) => ({
     ...each,
     exercises: each.exercises.filter(({ id }) => id === exercise.id),
   }));
-  const present = people.filter(
-    ({ checkout, exercises: [grade] }) => sources.has(checkout) && grade && isThere(grade),
-  );
   const printed = readPrintedPapers(typed);
   const headingFor = ({ name }: Graded) => escape(name).trim();
   const hasSheet = (person: Graded) => printed.has(headingFor(person));
   const handInOf = ({ checkout }: Graded) => hashHandIn(exercise, sources.get(checkout));
-  const changed = present.filter((person) => {
+  const changed = people.filter((person) => {
     const before = printed.get(headingFor(person))?.handIn;
     return before !== undefined && before !== handInOf(person);
   });
-  const waiting = present.filter((person) => !hasSheet(person) || changed.includes(person));
+  const waiting = people.filter((person) => !hasSheet(person) || changed.includes(person));
   const results = await mapOnAllCores(waiting, async (person) => ({
     person,
     ...(await paperFor(person, exercise, sources.get(person.checkout), seed, secret)),
@@ -86,7 +78,7 @@ export async function writeQuiz(
   if (printed.size === 0) {
     say(`No hand-in gives a quiz about ${numberOf(exercise)}. Exercises 02, 05 and 06 work best.`);
     list(reasons);
-    return undefined;
+    return false;
   }
   const pathOf = (file: string) => resolve(workingDirectory(), typed, file);
   // A student may have sat the sheet that's replaced.
@@ -95,14 +87,9 @@ export async function writeQuiz(
   const allKeys = [...printed.values()].map(({ key }) => key);
   save(pathOf(PAPER_FILES.sheets), sheetsPage(exercise, allSheets), 'atomic');
   save(pathOf(PAPER_FILES.key), keyPage(exercise, allKeys), 'atomic');
-  const sitting = present.filter(hasSheet);
   const sheets = join(typed, PAPER_FILES.sheets);
-  const absent = people.length - present.length;
   say(
-    `Print ${sheets} on one side of the paper: it has the quiz for ${plural(printed.size, 'student')}.${aboutKept(printed.size, papers)} Keep the folder's other files to yourself. ${aboutMarks}` +
-      (absent > 0
-        ? ` ${plural(absent, 'student')} without a file for ${numberOf(exercise)} got no sheet.`
-        : ''),
+    `Print ${sheets} on one side of the paper: it has the quiz for ${plural(printed.size, 'student')}.${aboutKept(printed.size, papers)} Keep the folder's other files to yourself. Enter the scores in ${marks}.`,
   );
   const replaced = results
     .filter(({ person, paper }) => paper && changed.includes(person))
@@ -117,7 +104,7 @@ export async function writeQuiz(
         `${name}'s code gives so few questions that one table hints at another's answer.`,
     );
   list([...replaced, ...overlaps, ...reasons]);
-  return { sitting, isComplete: sitting.length === present.length };
+  return people.every(hasSheet);
 }
 
 /** Copies the key to a free name beside it, and returns that name. */
@@ -151,17 +138,13 @@ async function paperFor(
   exercise: Exercise,
   from: string | undefined,
   seed: number | undefined,
-  secret: string | undefined,
+  secret: string,
 ): Promise<{ readonly paper?: Paper; readonly why?: string | undefined }> {
   const grade = exercises[0] as ExerciseGrade;
   const publicOnes = grade.guarantees.filter(({ isPrivate }) => !isPrivate);
   const holding = publicOnes.filter(({ verdict }) => verdict === 'holds').map(({ id }) => id);
   // People with the same code still get different questions.
-  const choice =
-    createHash('sha256')
-      .update(`${secret ?? seed} ${name}`)
-      .digest()
-      .readUInt32BE() >>> 2;
+  const choice = createHash('sha256').update(`${secret} ${name}`).digest().readUInt32BE() >>> 2;
   const own =
     holding.length > 0 ? await makeQuiz(exercise, from, { holding, seed, choice }) : undefined;
   let why = objectionTo(own);

@@ -22,7 +22,7 @@ export interface GradeRecord {
 }
 
 export interface UploadedMark {
-  /** The option that wrote it. */
+  /** Whether it was written to the upload or to the table of grades. */
   readonly output: 'gradebook' | 'csv';
   /** The id on the class list, or else the name. */
   readonly student: string;

@@ -11,19 +11,12 @@ import { CLASS_PAGE } from '../feedback/return-address.ts';
 import { uploadNamed } from '../hand-ins/platforms.ts';
 import type { GradeOptions } from '../job.ts';
 
-/**
- * @param inputs by their real paths, why further files can't be written, as in `has your corrections`
- * @throws UserError if an output would overwrite an input, or another output
- */
-export function checkOutputs(
-  typed: readonly string[],
-  files: GradeOptions,
-  inputs: ReadonlyMap<string, string> = new Map(),
-): void {
+/** @throws UserError if an output would overwrite an input, or another output */
+export function checkOutputs(typed: readonly string[], files: GradeOptions): void {
   const taken = new Map(typed.map((each) => [realPathOfHandIns(each), GRADED]));
   if (files.roster) taken.set(realPathOf(files.roster), 'has your class list');
-  const isInside = (path: string) => isAmongHandIns(path, typed);
-  for (const option of ['csv', 'junit', 'gradescope', 'gradebook'] as const) {
+  const isInside = (path: string) => typed.some((each) => liesIn(path, realPathOfHandIns(each)));
+  for (const option of ['csv', 'junit', 'gradescope'] as const) {
     const file = files[option];
     if (!file) continue;
     const path = realPathOf(file);
@@ -32,7 +25,6 @@ export function checkOutputs(
       /\.(csv|xml)$|\bresults\.json$/i.test(path) && !path.split(sep).some(uploadNamed);
     const why =
       whoseMarks(path) ??
-      inputs.get(path) ??
       taken.get(path) ??
       (!isReport && isInside(path) && existsSync(path) && GRADED);
     if (why) throw new UserError(`${file} ${why}, so write to another file.`, NEXT);
@@ -48,15 +40,11 @@ export function checkOutputs(
 }
 
 /** If a file has the lecturer's decisions or scores, the end of a sentence that says so. */
-export function whoseMarks(path: string): string | undefined {
+function whoseMarks(path: string): string | undefined {
   const isBeside = (name: string) =>
     basename(path) === 'marks.csv' && existsSync(join(dirname(path), name));
   if (isBeside('assignment.txt')) return 'belongs to an assignment';
   return isBeside('quiz.json') ? 'belongs to a quiz' : undefined;
-}
-
-export function isAmongHandIns(file: string, typed: readonly string[]): boolean {
-  return typed.some((each) => liesIn(file, realPathOfHandIns(each)));
 }
 
 /** Whether a file is this folder, or lies below it. */
@@ -78,5 +66,5 @@ export function reserveOutputs({ junit, csv, gradebook, feedback }: GradeOptions
     if (file) save(resolve(workingDirectory(), file), '', 'a');
 }
 
-export const GRADED = 'is among what you grade';
+const GRADED = 'is among what you grade';
 const NEXT = 'npm run grade -- --help';

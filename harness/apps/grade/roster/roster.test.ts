@@ -64,14 +64,10 @@ test("Moodle's worksheet comes back scaled, with the columns that its importer n
 
 test.each([
   [{}, ['Cleo'], 'Kept: Bo (2) has 0.00, and would get 8.5.'],
-  [{ assignment: 'kata' }, ['Cleo'], 'Kept: Ada (1) has EX, and would get 8.5.'],
-  [{ overwrite: true }, ['Bo', 'Cleo'], 'Changed: Bo (2) had 0.00, and gets 8.5.'],
-  [{ overwrite: ['1'] }, ['Ada', 'Cleo'], 'Changed: Ada (1) had EX, and gets 8.5.'],
-  [
-    { overwrite: ['bo', 'eve'] },
-    ['Bo', 'Cleo'],
-    'The upload gives no mark, not even 0, to Eve (5).',
-  ],
+  [{ assignment: 'Kata 01 (7)' }, ['Cleo'], 'Kept: Ada (1) has EX, and would get 8.5.'],
+  [{ overwrite: true }, ['Cleo'], "There's no record of the old mark of Bo (2)."],
+  [{ overwrite: ['1'] }, ['Ada'], 'Changed: Ada (1) had EX, and gets 8.5.'],
+  [{ overwrite: ['bo', 'eve'] }, ['Bo'], 'The upload gives no mark, not even 0, to Eve (5).'],
 ] as const)("with %j, Canvas's upload only has %j", (options, names, sentence) => {
   const roster = rosterOf(
     'Student,ID,Section,Kata 01 (7)',

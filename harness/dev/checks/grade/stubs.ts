@@ -16,10 +16,7 @@ export const run = vi.fn(async (exercises: readonly Exercise[], { from = '' }) =
 );
 export const ownTestsLeftOut = vi.fn(async () => []);
 export const writeFeedback = vi.fn(async () => []);
-export const writeQuiz = vi.fn(async (_job: unknown, sitting: unknown) => ({
-  sitting,
-  isComplete: true,
-}));
+export const writeQuiz = vi.fn(async () => true);
 
 /** Where the course file is, and what a private guarantee of exercise 00 is worth. With 0 points, there's none. */
 export const lecturersCheckout = { root: undefined as string | undefined, privatePoints: 0 };
