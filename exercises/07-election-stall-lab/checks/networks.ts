@@ -54,7 +54,7 @@ export const topologies: readonly Topology[] = [
     name: 'quorum loss',
     servers: five,
     leader: 's3',
-    faults: scenarios.quorumLoss({ hub: 's1', leader: 's3' }, five, cutAtMs),
+    faults: scenarios.hub(five, cutAtMs),
   },
   {
     name: 'constrained',

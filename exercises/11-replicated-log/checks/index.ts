@@ -6,7 +6,7 @@ export {
   removesOnlyConflicts as keepsSharedEntries,
   answersAreTrue,
 } from './further-invariants.ts';
-export { type Action, type Past, ruleOf } from './observations.ts';
+export { type Action, type Past } from './observations.ts';
 export { type AnyInvariant, judgeBy, protocolsWith } from './protocols.ts';
 export { anyRows, anyRowsWithRests, crashWhileCatchingUp, flood, rowsOf, silence } from './runs.ts';
 export { smallCluster, smallClusterWithWrites } from './small-systems.ts';

@@ -52,13 +52,6 @@ export class Load {
   /** The requests that have neither succeeded nor been given up. */
   open = 0;
 
-  /** Whether a wait above the lesson's limits ends the run even in a guarantee that doesn't judge `delayLimit`, such as people's own. */
-  readonly isDelayLimitChecked: boolean;
-
-  constructor({ isDelayLimitChecked = false } = {}) {
-    this.isDelayLimitChecked = isDelayLimitChecked;
-  }
-
   endSecond(): void {
     this.seconds.push(this.current);
     this.current = emptySecond();

@@ -106,8 +106,7 @@ export function clientsOf({ Client }: Pick<Attempt, 'Client'>) {
       }
       pending.lastDelayMs = this.delay(failure);
       checkDelay(pending.lastDelayMs, failure);
-      if (this.#load.isDelayLimitChecked || isJudged('delayLimit'))
-        checkDelayLimit(pending.lastDelayMs, failure);
+      if (isJudged('delayLimit')) checkDelayLimit(pending.lastDelayMs, failure);
       pending.isWaitingForReply = false;
       // Some rows last until all requests have ended, so no wait may take days.
       this.setTimer(`#${request}`, Math.min(pending.lastDelayMs, MAX_DELAY_MS));

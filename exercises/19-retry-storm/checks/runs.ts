@@ -49,14 +49,13 @@ const protocol = new Protocol({
   context: (run) => YourServer.loadIn(run),
 });
 
-/** Plays the rows, and lets the invariants judge after each. Only people's own tests need the option: ours judge `delayLimit`. */
+/** Plays the rows, and lets the invariants judge after each. */
 export function playScenario(
   side: Side,
   rows: readonly string[],
   invariants: readonly Invariant[],
-  { isDelayLimitChecked = false } = {},
 ): Scenario {
-  const load = new Load({ isDelayLimitChecked });
+  const load = new Load();
   const run = protocol.start(clusterWith(side, load));
   const { trace } = run;
   const { seconds } = load;

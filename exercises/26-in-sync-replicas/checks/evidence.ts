@@ -63,8 +63,7 @@ function findRivalWrites(trace: Trace, { value, rival }: MissingRecord) {
 }
 
 /**
- * Advice for a record that a broker only had in memory, or ''. In an attempt that began with version 0.12.0, `save`
- * writes nothing if `this.log` was assigned first, and no diagram can show that.
+ * Advice for a record that a broker only had in memory, or ''. No diagram can show a write that never happened.
  */
 export function explainUnsaved(
   trace: Trace,

@@ -6,7 +6,7 @@ import { JUSTIFIED_DECISIONS } from './run.ts';
 
 drawnAs(inSyncReplicas);
 
-// Declared here, because people's own tests import run.ts without a guarantee that judges these rules.
+// Declared here, because a file such as `mine.test.ts` may import run.ts without a guarantee that judges these rules.
 declareRules({ optional: [JUSTIFIED_DECISIONS, STEADY_MARKS] });
 
 /** If one of these rules breaks in an example, `npm run hint` gives that example's hints. */

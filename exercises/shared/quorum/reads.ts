@@ -80,7 +80,7 @@ export const compares =
     ];
   };
 
-/** A read returns the last write that was done before it began, or a newer one. It's a released default: 02 states its own. */
+/** A read returns the last write that was done before it began, or a newer one. Exercise 02 replaces it with the one in its test file. */
 export const fresh: ClientInvariant = (action, past, _, trace) => {
   const read = readEndedBy(action, past);
   if (read === undefined) return undefined;

@@ -21,7 +21,6 @@ const folder = makeTemporaryFolder('hand out ');
 const [handOut, attendee] = [join(folder, 'for class'), join(folder, 'attendee')];
 const attempt = 'exercises/01-lamport-clock/lamport-clock.ts';
 const solution = 'solutions/01-lamport-clock/lamport-clock.ts';
-const OWN_PAGE = 'exercises/our-rules.md';
 const stub = instructor.read(attempt);
 const wrong = instructor.read(solution).replace('this.time += 1;', 'this.time += 0;');
 
@@ -42,7 +41,6 @@ async function told(line: string, root = attendee, ...more: readonly string[]) {
 beforeAll(() => {
   // An instructor may have committed an answer.
   instructor.write(attempt, instructor.read(solution));
-  instructor.write(OWN_PAGE, '[Slips](../.github/CHECKS.md#slips)\n');
   commitFiles(instructor.root);
   instructor.spawned(['update', '--hand-out', handOut]);
   clone(handOut, attendee);
@@ -73,10 +71,6 @@ test('it has the manuals, but none for instructors', () => {
   ]);
   expect(textOf('docs/reference.md')).toContain('[The grading rule](../exercises/GRADING.md)');
   expect(textOf('exercises/GRADING.md')).toContain('(../docs/marks.md#the-rule)');
-});
-
-test("an older link in an instructor's own page leads to where the manual is now", () => {
-  expect(readFileSync(join(handOut, OWN_PAGE), 'utf8')).toBe('[Slips](../docs/checks.md#slips)\n');
 });
 
 test('it has the recording of a tour, but not the solution to take it over with', () => {
