@@ -38,12 +38,14 @@ export function otherRunWarning(
   isOfOtherTests: boolean,
 ): string | undefined {
   // An example's runs are in the tests, and unwritten code has none.
-  const needsNoRun =
-    replayed.verdict === 'to do' || (replayed.kind === 'example' && !isOfOtherTests);
-  if (stored === undefined && needsNoRun) return undefined;
+  if (stored === undefined && replayed.verdict === 'to do') return undefined;
+  if (stored === undefined && replayed.kind === 'example')
+    return isOfOtherTests ? EXAMPLE_CHANGED : undefined;
   const why = stored ? whySearchAgain(replayed, isOfOtherTests) : ONLY_SEED;
   return why && `${why} So we search again with its seed, and may find another run.`;
 }
 
+const EXAMPLE_CHANGED =
+  'The tests have changed since this failure, so we play their example as it is now.';
 const ONLY_SEED = 'This failure was stored without its run.';
 const CHANGED = 'The tests have changed since this failure, and its run is no counterexample now.';

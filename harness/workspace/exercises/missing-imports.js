@@ -62,7 +62,7 @@ export function describeIfMissing(
   const remedy =
     sources.length > 0
       ? `import it from ${sources.join(' or ')} instead`
-      : 'check the spelling, or look in CHANGELOG.md for what replaces it';
+      : 'look in CHANGELOG.md for what replaces it, or check the spelling';
   return `${what}, which ${problem}, so ${remedy}`;
 }
 

@@ -7,7 +7,7 @@ import { mayExport, refuseMissingImports } from './missing-imports.js';
 
 const FILE = 'exercises/01-lamport-clock/mine.test.ts';
 const compile = (code: string) => () => refuseMissingImports().transform(code, join(ROOT, FILE));
-const LOOK_IT_UP = 'so check the spelling, or look in CHANGELOG.md for what replaces it.';
+const LOOK_IT_UP = 'so look in CHANGELOG.md for what replaces it, or check the spelling.';
 
 test.each([
   [
