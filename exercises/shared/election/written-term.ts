@@ -6,6 +6,7 @@ export function writtenTerm({
   readonly key: string;
   readonly value: unknown;
 }): number | undefined {
-  if (key !== 'termAndVote') return undefined;
-  return (value as { currentTerm?: number } | undefined)?.currentTerm;
+  if (key === 'termAndVote') return (value as { currentTerm?: number } | undefined)?.currentTerm;
+  // An attempt may also keep the term under a key of its own.
+  return key === 'currentTerm' ? Number(value) : undefined;
 }
