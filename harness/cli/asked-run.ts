@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import type { Command } from 'commander';
 import { UserError } from '../base/user-error.js';
 import { askedExercise, impliedExercise } from '../workspace/progress/asked-exercise.ts';
-import { attemptsFolder } from '../workspace/exercises/attempts-folder.ts';
+import { askedFolder } from '../workspace/exercises/attempts-folder.ts';
 import { type Exercise, exercises, placeNamed } from '../workspace/exercises/catalog.ts';
 import { resolveLevel } from '../workspace/exercises/level-number.ts';
 import { workingDirectory, typedPath } from '../workspace/exercises/typed-path.ts';
@@ -65,7 +65,7 @@ export async function runAsked(
 ): Promise<AskedRun> {
   const place = query === undefined || query === 'all' ? undefined : placeNamed(query);
   const typed = options.from ?? (place?.isOurs === false ? place.path : undefined);
-  const from = typed === undefined ? undefined : attemptsFolder(typed, workingDirectory());
+  const from = askedFolder(typed);
   const source = typed === undefined ? undefined : typedPath(typed, workingDirectory());
   const { chosen, missing = [] } = choose(place?.exercise.id ?? query, from);
   const id = chosen.length === 1 ? await resolveLevel(chosen[0]!, options.only) : options.only;

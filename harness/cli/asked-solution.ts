@@ -1,11 +1,11 @@
 // People point at a solution by typing its path, or by typing a command in its folder. Commands that run code then run
 // that solution, and those that only work on the attendee's file say so.
-import { sep } from 'node:path';
 import type { Command } from 'commander';
 import { printError } from '../base/invocation.js';
 import { realPath } from '../base/platform/real-path.js';
 import { UserError } from '../base/user-error.js';
 import { matchExercises, numberOf, placeNamed, SOLUTIONS } from '../workspace/exercises/catalog.ts';
+import { isInSolutions } from '../workspace/exercises/foreign-code.ts';
 import { needSolutions } from '../workspace/exercises/solution.ts';
 import { typedPath, workingDirectory } from '../workspace/exercises/typed-path.ts';
 import { askedExercise } from '../workspace/progress/asked-exercise.ts';
@@ -44,11 +44,6 @@ export function refuseSolution(query: string | undefined, npm: string): void {
     `${npm} only works on your own file in exercises/, not on a solution.`,
     `${npm} ${numberOf(askedExercise(query))}`,
   );
-}
-
-/** Whether a path is this checkout's `solutions/`, or leads into it. */
-export function isInSolutions(path: string): boolean {
-  return (realPath(path) + sep).startsWith(realPath(SOLUTIONS) + sep);
 }
 
 /** A path decides by where it leads, and anything else by the folder in which it's typed. */

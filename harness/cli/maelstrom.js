@@ -1,6 +1,5 @@
 #!/usr/bin/env node
 // Maelstrom starts this file for every node: exercises/03-linearizable-register/maelstrom.md.
-// It can get the path of another attempt.
 import { Console } from 'node:console';
 import { pathToFileURL } from 'node:url';
 import { programFile } from '../workspace/build/programs.js';
@@ -9,4 +8,4 @@ import { programFile } from '../workspace/build/programs.js';
 globalThis.console = new Console(process.stderr);
 
 const { playNode } = await import(pathToFileURL(await programFile('maelstromNode')).href);
-await playNode(process.argv[2]);
+await playNode();

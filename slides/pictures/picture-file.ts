@@ -61,9 +61,9 @@ function stopOf(name: string): string {
   const [, scene = '', stop] = /^(.+)-(\d+)$/.exec(name) ?? [];
   const found = scenes.get(scene);
   if (found === undefined) throw new Error(`There's no picture named ${name}.`);
-  const { trace, trouble } = runScene(found, found.code, untouched(found));
-  if (trace === undefined) throw new Error(trouble);
-  return draw(tell(found.storyboard, trace, trouble), Number(stop) - 1);
+  const run = runScene(found, found.code, untouched(found));
+  if (run.events.length === 0) throw new Error(run.trouble);
+  return draw(tell(found.storyboard, run), Number(stop) - 1);
 }
 
 /** One shape or label a line, so that a diff shows what moved. Rounded, so that every machine writes the same. */

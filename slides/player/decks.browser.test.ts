@@ -9,7 +9,6 @@ import { deckNames } from '../../harness/apps/slides/deck-files.ts';
 import { pagesIn, printDeck } from '../../harness/apps/slides/slides-pdf.ts';
 import { serveSlides, type SlidesServer } from '../../harness/apps/slides/slides-server.ts';
 import { watchPage, type Watched } from '../../harness/dev/e2e/pages/watched-page.ts';
-import type { Trace } from '../../harness/engine/simulator/trace.ts';
 import { type Deck, deck } from '../../harness/apps/slides/deck.ts';
 import { IN_PAGE } from './in-page.ts';
 import { findLabElements, splitStops } from './lab-slide.ts';
@@ -626,8 +625,7 @@ function inNode(name: string): unknown {
 
 function telling(name: string): Retelling {
   const scene = scenes.get(name) as Scene;
-  const { trace } = runScene(scene, scene.code, untouched(scene));
-  return tell(scene.storyboard, trace as Trace);
+  return tell(scene.storyboard, runScene(scene, scene.code, untouched(scene)));
 }
 
 function captionsOf(name: string): readonly string[] {

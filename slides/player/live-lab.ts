@@ -12,8 +12,8 @@ import {
   STALL_MAP,
 } from './lab-slide.ts';
 import { LIVE_LAB_STYLE, PROJECTED_BENCH_STYLE } from './lab-style.ts';
-import { type LoadedLab, loadSlideLab } from './labs.ts';
-import { fileOf, loadMine, whenSaved } from './mine.ts';
+import { loadSlideLab } from './labs.ts';
+import { fileOf, runMineInLab, whenSaved } from './mine.ts';
 import { isMine } from './space-time-story.ts';
 
 /** What a window tells the others when somebody uses a control. */
@@ -30,8 +30,8 @@ class LiveLab extends HTMLElement {
   /** Resolves once the lab is drawn, or says why it can't be. */
   loaded: Promise<void> | undefined;
   #bench: LabBench | undefined;
-  /** Runs the solution or the attendee's file. It throws if that can't be run. */
-  #run: InteractiveLab['run'] | undefined;
+  /** Runs the solution or the attendee's file. It rejects if that can't be run. */
+  #run!: (settings: LabSettings) => Promise<LabOutcome>;
   #settings: LabSettings = {};
   #shownStop = -1;
 
@@ -57,26 +57,15 @@ class LiveLab extends HTMLElement {
     const lab = loaded.interactiveLab(loaded.code);
     const { controls, stops } = parseLabSlide(lab, attributes);
     this.#buildBench(lab, controls);
-    this.#run = (settings, seed) => lab.run(settings, seed);
+    this.#run = async (settings) => lab.run(settings, SLIDE_SEED);
     if (isMine(this)) {
       this.#part('whose-code').textContent = `This runs your ${fileOf(loaded)}.`;
-      whenSaved(
-        loaded.exercise,
-        () => void this.#loadMine(loaded).then(() => this.#simulate(this.#settings)),
-      );
-      await this.#loadMine(loaded);
+      this.#run = (settings) => runMineInLab(loaded.exercise, settings, SLIDE_SEED);
+      whenSaved(loaded.exercise, () => void this.#simulate(this.#settings));
     }
     const fragments = { subtree: true, attributeFilter: ['class'] };
-    new MutationObserver(() => this.#followFragments(stops)).observe(this, fragments);
-    this.#followFragments(stops);
-  }
-
-  async #loadMine(loaded: LoadedLab): Promise<void> {
-    const { code, sentence } = await loadMine(loaded);
-    this.#run = (settings, seed) => {
-      if (sentence !== undefined) throw new Error(sentence);
-      return loaded.interactiveLab(code).run(settings, seed);
-    };
+    new MutationObserver(() => void this.#followFragments(stops)).observe(this, fragments);
+    await this.#followFragments(stops);
   }
 
   #buildBench({ controls, model, start }: InteractiveLab, free: readonly string[]): void {
@@ -89,7 +78,7 @@ class LiveLab extends HTMLElement {
       settings: start,
       onChange: (settings) => {
         otherWindows.postMessage({ stop: this.#shownStop, settings } satisfies ControlUsed);
-        this.#simulate(settings);
+        void this.#simulate(settings);
       },
     });
     host.shadowRoot!.querySelector('style')!.append(PROJECTED_BENCH_STYLE);
@@ -103,27 +92,27 @@ class LiveLab extends HTMLElement {
       // A room has replaced this lab's deck with another.
       if (!this.isConnected) return channel.close();
       // The preview is a stop ahead, and has to stay there.
-      if (data.stop === this.#shownStop) this.#moveControls(data.settings);
+      if (data.stop === this.#shownStop) void this.#moveControls(data.settings);
     });
     return channel;
   }
 
-  #followFragments(stops: readonly LabSettings[]): void {
+  async #followFragments(stops: readonly LabSettings[]): Promise<void> {
     const stop = this.querySelectorAll('.fragment.visible').length;
     if (stop === this.#shownStop) return;
     this.#shownStop = stop;
-    this.#moveControls(stops[stop]!);
+    await this.#moveControls(stops[stop]!);
   }
 
-  #moveControls(settings: LabSettings): void {
+  #moveControls(settings: LabSettings): Promise<void> {
     this.#bench!.showSettings(settings);
-    this.#simulate(settings);
+    return this.#simulate(settings);
   }
 
-  #simulate(settings: LabSettings): void {
+  async #simulate(settings: LabSettings): Promise<void> {
     this.#settings = settings;
     try {
-      this.#bench!.showOutcome(dropSmallPrint(this.#run!(settings, SLIDE_SEED)));
+      this.#bench!.showOutcome(dropSmallPrint(await this.#run(settings)));
     } catch (error) {
       this.#part('trouble').textContent = sentenceOf(error);
       this.#bench!.showTrouble();

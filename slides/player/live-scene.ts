@@ -11,7 +11,7 @@ import { SpaceTime } from '../../harness/web/space-time/space-time.ts';
 import { escape } from '../../harness/engine/text/escape.ts';
 import type { EntryData } from '../../harness/engine/counterexample/trace-data.ts';
 import type { ProcessId } from '../../harness/engine/simulator/process.ts';
-import { loadMine, whenSaved } from './mine.ts';
+import { runMineInScene, whenSaved } from './mine.ts';
 import {
   concerns,
   ended,
@@ -36,8 +36,6 @@ const FIELD_LINE_PX = 28;
  */
 class LiveScene extends SpaceTime {
   #scene: Scene | undefined;
-  /** The exports that the scene runs: the solution's, or the attendee's. Undefined if their file can't be loaded. */
-  #code: unknown;
   #setting!: Setting;
   #run: SceneRun | undefined;
   #moments!: Moments;
@@ -61,13 +59,13 @@ class LiveScene extends SpaceTime {
   /** Runs the scene when it first has a size. reveal.js only lays out nearby slides, so the others cost nothing. */
   protected override resized(): void {
     if (this.clientWidth === 0) return;
-    if (this.#scene === undefined) void this.#open();
+    if (this.#scene === undefined) this.#open();
     else super.resized();
   }
 
   // ── Running ──────────────────────────────────────────────────────────────────────────────────────
 
-  async #open(): Promise<void> {
+  #open(): void {
     const name = this.getAttribute('scene') ?? '';
     const scene = scenes.get(name);
     if (scene === undefined) return this.#showTrouble(noSuchScene(name));
@@ -75,27 +73,22 @@ class LiveScene extends SpaceTime {
     this.#hiddenTypes = new Set(scene.hidden);
     this.#setting = untouched(scene);
     this.control('latency').value = String(scene.latencyMs);
-    if (isMine(this)) {
-      this.#unwatch = whenSaved(scene.exercise, () => void this.#load(scene));
-      await this.#load(scene);
-    } else {
-      this.#code = scene.code;
-      this.#runAgain();
-    }
+    if (isMine(this)) this.#unwatch = whenSaved(scene.exercise, () => this.#runAgain());
+    this.#runAgain();
   }
 
-  async #load(scene: Scene): Promise<void> {
-    const { code, sentence } = await loadMine(scene);
-    this.#code = code;
-    if (sentence === undefined) this.#runAgain();
-    else this.#showTrouble(sentence);
-  }
-
-  /** Runs the scene from the beginning. The cursor stays at its entry if the run is the same up to there. */
+  /** Runs the scene from the beginning, with the solution or with the attendee's file. */
   #runAgain(): void {
     const scene = this.#scene as Scene;
+    if (!isMine(this)) return this.#showRun(runScene(scene, scene.code, this.#setting));
+    const running = runMineInScene(this.getAttribute('scene') ?? '', scene.exercise, this.#setting);
+    void running.then((run) => this.#showRun(run));
+  }
+
+  /** The cursor stays at its entry if the run is the same up to there. */
+  #showRun(run: SceneRun): void {
+    const scene = this.#scene as Scene;
     const before = this.picture?.data.entries[this.picture.cursor];
-    const run = runScene(scene, this.#code, this.#setting);
     this.#run = run;
     if (run.data.entries.length === 0) return this.#showTrouble(run.trouble ?? NOTHING_HAPPENED);
     this.#showTrouble(run.trouble);
@@ -128,7 +121,7 @@ class LiveScene extends SpaceTime {
     const trouble = this.byId('trouble');
     trouble.textContent = sentence ?? '';
     trouble.hidden = sentence === undefined;
-    const isEmpty = sentence !== undefined && (this.#code === undefined || entries.length === 0);
+    const isEmpty = sentence !== undefined && entries.length === 0;
     if (isEmpty) this.pause();
     for (const id of ['picture', 'standing', 'meddle']) {
       this.byId(id).hidden = isEmpty;
@@ -249,7 +242,7 @@ class LiveScene extends SpaceTime {
 
   #change(what: Partial<Setting>): void {
     this.#setting = { ...this.#setting, ...what };
-    if (this.#code !== undefined) this.#runAgain();
+    this.#runAgain();
   }
 
   #addFault(fault: Fault): void {

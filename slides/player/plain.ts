@@ -3,7 +3,6 @@
 /// <reference types="vite/types/importMeta.d.ts" />
 import { marked } from 'marked';
 import { escape } from '../../harness/engine/text/escape.ts';
-import type { Trace } from '../../harness/engine/simulator/trace.ts';
 import { decks } from './decks.ts';
 import { pictures } from '../pictures/pictures.ts';
 import { runScene, untouched } from '../scenes/scene.ts';
@@ -44,10 +43,7 @@ const ELEMENTS: Readonly<Record<string, (name: string) => string>> = {
 function plainStory(name: string): string {
   const scene = scenes.get(name);
   if (scene === undefined) return '';
-  const retelling = tell(
-    scene.storyboard,
-    runScene(scene, scene.code, untouched(scene)).trace as Trace,
-  );
+  const retelling = tell(scene.storyboard, runScene(scene, scene.code, untouched(scene)));
   return retelling.stops
     .map(({ caption }, i) => `<h3>${escape(caption)}</h3>${framePicture(draw(retelling, i))}`)
     .join('');

@@ -1,8 +1,8 @@
 // The element that shows a simulated run on a slide, as a few pictures with captions. It runs a scene (slides/scenes/)
 // with the solution or with the attendee's code, and finds the moments at which the scene's storyboard stops.
 // harness/web/stage/ draws each of these stops, and the messages that move from one to the next.
-import { fileOf, loadMine, whenSaved } from './mine.ts';
-import { runScene, type Scene, sentenceOf, untouched } from '../scenes/scene.ts';
+import { fileOf, runMineInScene, whenSaved } from './mine.ts';
+import { runScene, type Scene, type SceneRun, sentenceOf, untouched } from '../scenes/scene.ts';
 import { noSuchScene, scenes } from '../scenes/scenes.ts';
 import { legsTo } from '../../harness/web/stage/messages.ts';
 import { draw } from '../../harness/web/stage/stage.ts';
@@ -38,22 +38,18 @@ class SpaceTimeStory extends HTMLElement {
     const name = this.getAttribute('scene') ?? '';
     const scene = scenes.get(name);
     if (scene === undefined) return this.#fail(noSuchScene(name));
-    if (!isMine(this)) return this.#run(scene, scene.code);
+    if (!isMine(this)) return this.#tell(scene, runScene(scene, scene.code, untouched(scene)));
     this.#part('whose').textContent = `your ${fileOf(scene)}`;
-    const again = async (): Promise<void> => {
-      const { code, sentence } = await loadMine(scene);
-      if (sentence === undefined) this.#run(scene, code);
-      else this.#fail(sentence);
-    };
+    const again = async () =>
+      this.#tell(scene, await runMineInScene(name, scene.exercise, untouched(scene)));
     whenSaved(scene.exercise, () => void again());
     await again();
   }
 
-  #run(scene: Scene, code: unknown): void {
-    const { trace, trouble } = runScene(scene, code, untouched(scene));
-    if (trace === undefined) return this.#fail(trouble ?? '');
+  #tell(scene: Scene, run: SceneRun): void {
+    if (run.events.length === 0) return this.#fail(run.trouble ?? '');
     try {
-      this.#retelling = tell(scene.storyboard, trace, trouble);
+      this.#retelling = tell(scene.storyboard, run);
     } catch (error) {
       // An attendee's code may send and store what no story expects.
       return this.#fail(`This run can't be told: ${sentenceOf(error)}`);

@@ -4,7 +4,7 @@ import type { ProcessId } from '../../harness/engine/simulator/process.ts';
 import { RuleBroken } from '../../harness/engine/simulator/rule-broken.ts';
 import { withSettings } from '../../harness/engine/simulator/run-settings.ts';
 import { RunStopped } from '../../harness/engine/simulator/event-loop.ts';
-import type { Trace } from '../../harness/engine/simulator/trace.ts';
+import type { Trace, TraceEvent } from '../../harness/engine/simulator/trace.ts';
 import { lossesOf } from './losses.ts';
 import type { Storyboard } from '../../harness/web/stage/storyboard.ts';
 
@@ -54,10 +54,11 @@ export interface Setting {
   readonly faults: FaultPlan;
 }
 
+/** A finished run as plain data, so that it can come from a worker. */
 export interface SceneRun {
   readonly data: TraceData;
-  /** Undefined if the world could not even be set up. */
-  readonly trace: Trace | undefined;
+  /** There are none if the world could not even be set up. */
+  readonly events: readonly TraceEvent[];
   /** Why the run ended early, if it did: a step is to do, a rule is broken, a handler threw. */
   readonly trouble: string | undefined;
 }
@@ -68,7 +69,7 @@ export function untouched({ latencyMs, faults }: Scene): Setting {
 }
 
 /** Runs a scene from the start. It always returns, even if the code throws or loops. */
-export function runScene(scene: Scene, code: unknown, setting: Setting): SceneRun {
+export function runScene(scene: Omit<Scene, 'code'>, code: unknown, setting: Setting): SceneRun {
   let trace: Trace | undefined;
   let trouble: string | undefined;
   try {
@@ -81,11 +82,20 @@ export function runScene(scene: Scene, code: unknown, setting: Setting): SceneRu
     // A broken rule says by itself who broke it, and where.
     trouble = sentenceOf(isStopped && error.cause instanceof RuleBroken ? error.cause : error);
   }
-  const data = trace ? traceData(trace, []) : { processes: [], entries: [], marks: [] };
-  return { data, trace, trouble };
+  if (trace === undefined) return failedRun(trouble);
+  return { data: traceData(trace, []), events: trace.events, trouble };
 }
 
-function build(scene: Scene, code: unknown, { latencyMs, lossPercent, faults }: Setting): World {
+/** A run that couldn't begin. */
+export function failedRun(trouble: string | undefined): SceneRun {
+  return { data: { processes: [], entries: [], marks: [] }, events: [], trouble };
+}
+
+function build(
+  scene: Omit<Scene, 'code'>,
+  code: unknown,
+  { latencyMs, lossPercent, faults }: Setting,
+): World {
   return withSettings({ remembers: true }, () => {
     const start = (losses: FaultPlan) =>
       scene.start(code, { latencyMs, faults: [...faults, ...losses] });

@@ -2,7 +2,6 @@ import { describe, expect, test } from 'vitest';
 import type { Fault } from '../../harness/engine/faults/plan.ts';
 import { isAsked } from '../../harness/dev/checks/asked.ts';
 import { todo } from '../../harness/teaching/attempt/todo.ts';
-import type { Trace } from '../../harness/engine/simulator/trace.ts';
 import * as majority from '../../solutions/00-majority-quorum/majority-quorum.ts';
 import * as clocks from '../../solutions/01-lamport-clock/lamport-clock.ts';
 import * as quorums from '../../solutions/02-quorum-reads/quorum-reads.ts';
@@ -21,8 +20,8 @@ function scene(name: string): Scene {
 
 /** The captions of a scene, with whatever code runs. */
 function captions(name: string, code = scene(name).code): readonly string[] {
-  const { trace, trouble } = runScene(scene(name), code, untouched(scene(name)));
-  return tell(scene(name).storyboard, trace as Trace, trouble).stops.map(({ caption }) => caption);
+  const run = runScene(scene(name), code, untouched(scene(name)));
+  return tell(scene(name).storyboard, run).stops.map(({ caption }) => caption);
 }
 
 describe('the captions of', () => {
@@ -62,7 +61,7 @@ describe.each([...scenes.keys()].filter((name) => isAsked(scene(name).exercise))
 
   test('is the same each time', () => {
     // The raw trace may hold a process's callbacks, and no two of those are equal.
-    const play = () => ({ ...runScene(shown, shown.code, untouched(shown)), trace: undefined });
+    const play = () => runScene(shown, shown.code, untouched(shown));
     expect(play()).toEqual(play());
   });
 

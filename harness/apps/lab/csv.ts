@@ -1,5 +1,5 @@
 import { formatCsv } from '../../engine/text/csv.ts';
-import type { Result } from './tables.ts';
+import type { Result } from '../../teaching/lab/tables.ts';
 
 /**
  * Writes all samples as CSV, so that people can draw their own charts.

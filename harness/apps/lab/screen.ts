@@ -1,6 +1,6 @@
 // Draws a lab's tables as text, for `npm run lab`. svg.ts draws them as a picture.
 import { wrap } from '../../engine/text/wrap.ts';
-import { type FilledTable, measureColumns } from './tables.ts';
+import { type FilledTable, measureColumns } from '../../teaching/lab/tables.ts';
 
 /** Draws the tables for a terminal with 80 columns, and below them `model`, which says what the lab simulates. */
 export function drawLabTables(

@@ -1,7 +1,7 @@
 // Draws a lab's tables as a picture, which `npm run lab` saves. screen.ts draws them as text.
 import { Canvas, GAP, LETTER, LINE, MARGIN } from '../../engine/counterexample/charts/canvas.ts';
 import { wrap } from '../../engine/text/wrap.ts';
-import { type FilledTable, measureColumns } from './tables.ts';
+import { type FilledTable, measureColumns } from '../../teaching/lab/tables.ts';
 
 /** Draws the tables as a self-contained SVG, and below them `model`, which says what the lab simulates. */
 export function svg(title: string, tables: readonly FilledTable[], model: string): string {

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { csv } from './csv.ts';
 import { drawLabTables } from './screen.ts';
 import { svg } from './svg.ts';
-import type { FilledTable } from './tables.ts';
+import type { FilledTable } from '../../teaching/lab/tables.ts';
 
 const rain: FilledTable = {
   title: 'Rain',

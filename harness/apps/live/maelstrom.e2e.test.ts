@@ -1,8 +1,8 @@
 import { type ChildProcess, spawn } from 'node:child_process';
-import { readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
-import { expect, onTestFinished, test } from 'vitest';
+import { afterAll, expect, onTestFinished, test } from 'vitest';
 import { applyMistake } from '../../teaching/mutation-testing/mistakes.ts';
 import type { Operation } from '../../engine/linearizability/history.ts';
 import { linearizable } from '../../engine/linearizability/linearizability.ts';
@@ -10,9 +10,11 @@ import { register } from '../../engine/linearizability/models.ts';
 import { outsideOfVitest } from '../../dev/e2e/command.ts';
 import { findExercise } from '../../workspace/exercises/catalog.ts';
 import type { MaelstromBody, MaelstromEnvelope } from './maelstrom.ts';
-import { ROOT } from '../../workspace/system/paths.js';
-import { makeTemporaryFolder } from '../../workspace/system/temporary-folder.ts';
+import { copyCheckout } from '../../dev/e2e/copied-checkout.ts';
 
+// A node only runs its checkout's own code.
+const kata = copyCheckout();
+afterAll(kata.remove);
 const NODES = ['n0', 'n1', 'n2'];
 
 test('a right register passes, though links are cut and messages get lost', async () => {
@@ -78,14 +80,14 @@ class StandIn {
   #asked = 0;
 
   constructor(attempt: string) {
-    const path = join(makeTemporaryFolder('kata maelstrom '), 'linearizable-register.ts');
-    writeFileSync(path, attempt);
-    this.#nodes = new Map(NODES.map((id) => [id, this.#spawn(path)]));
+    const { folder, file } = findExercise('03');
+    kata.write(join(folder, file), attempt);
+    this.#nodes = new Map(NODES.map((id) => [id, this.#spawn()]));
     onTestFinished(() => this.#end());
   }
 
-  #spawn(path: string): ChildProcess {
-    const child = spawn(process.execPath, [join(ROOT, 'harness/cli/maelstrom.js'), path], {
+  #spawn(): ChildProcess {
+    const child = spawn(process.execPath, [join(kata.root, 'harness/cli/maelstrom.js')], {
       stdio: ['pipe', 'pipe', 'ignore'],
       env: outsideOfVitest(),
     });

@@ -41,7 +41,8 @@ type Register = Process<never> & { read(): void; write(value: unknown): void };
  * Plays one node of Maelstrom's workload `lin-kv`, until stdin ends.
  * https://github.com/jepsen-io/maelstrom/blob/main/doc/protocol.md describes the protocol.
  */
-export async function playNode(path = findExercise('03').stub): Promise<void> {
+export async function playNode(): Promise<void> {
+  const path = findExercise('03').stub;
   const names = ['Replica', 'AbdRegister'];
   const loaded = await loadAttempt(path).catch((error: unknown) => stop('The node', error));
   const exported = await loadExports(async () => loaded, names, basename(path));

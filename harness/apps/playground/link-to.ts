@@ -4,10 +4,9 @@ import { formatAddress } from './address.ts';
 import { encodeLink } from './link.ts';
 import { type Exercise, numberOf } from '../../workspace/exercises/catalog.ts';
 import { type StoredFailure, versionOf } from '../../workspace/progress/last-failure.ts';
-import { attemptText } from '../../workspace/exercises/attempt-file.ts';
 import { UserError } from '../../base/user-error.js';
 import { STATE_DIR } from '../../workspace/system/paths.js';
-import { attemptIn } from '../../workspace/exercises/attempts-folder.ts';
+import { readForPage } from '../../workspace/runner/read-for-worker.ts';
 
 /**
  * A link that opens a failing run in a browser, next to the code. Nothing is sent anywhere.
@@ -20,7 +19,7 @@ export async function linkTo(
   { tests, guarantee, seed, runs, failing, from }: StoredFailure,
   page: string | undefined,
 ): Promise<string> {
-  const code = attemptText(attemptIn(from, exercise));
+  const code = readForPage(exercise, from);
   const link = await encodeLink({ tests, code, guarantee, replay: { seed, runs, failing } });
   const hash = `#${numberOf(exercise)}=${link}`;
   if (page !== undefined) {

@@ -1,20 +1,29 @@
 import { basename, join } from 'node:path';
 import { normalizePath, type Plugin } from 'vite';
 import { findLoadError } from '../../teaching/attempt/load-exports.ts';
-import { attemptText } from '../../workspace/exercises/attempt-file.ts';
 import { readAttempt } from '../../workspace/exercises/load-attempt.ts';
+import { readUntrustedAttempt, unwrap } from '../../workspace/runner/load-result.ts';
 
 /**
  * The Vite plugin that serves attendees' files to the slides, for example as
  * `/mine/06-raft-leader-election.ts`. A file that can't be loaded becomes a module that says why, because a
  * browser learns nothing about a module that the server refuses.
+ *
+ * It also serves the worker that runs the file, as `/mine/06-raft-leader-election.worker.js`.
  */
 export function serveAttempts(attempts: string): Plugin {
   const exercises = new Map<string, string>();
   return {
     name: 'kata:mine',
     enforce: 'pre',
+    configureServer({ middlewares }) {
+      middlewares.use('/mine', (_, response, next) => {
+        response.setHeader('content-security-policy', WORKER_POLICY);
+        next();
+      });
+    },
     resolveId(source) {
+      if (WORKER.test(source)) return source;
       // Vite resolves a watched file like an import, even if it isn't there.
       if (exercises.has(source)) return source;
       const exercise = /^\/mine\/([\w-]+)\.ts/.exec(source)?.[1];
@@ -24,13 +33,15 @@ export function serveAttempts(attempts: string): Plugin {
       return file;
     },
     load(id) {
+      const [, ofWorker] = WORKER.exec(id) ?? [];
+      if (ofWorker !== undefined) return writeWorker(ofWorker);
       if (!exercises.has(id)) return undefined;
       // Vite doesn't watch files outside of slides/ by itself.
       this.addWatchFile(id);
       try {
-        return attemptText(id);
+        return unwrap(readUntrustedAttempt(id));
       } catch (error) {
-        return throwing((error as Error).message);
+        return throwing(findLoadError(error)?.[0] ?? String(error));
       }
     },
     transform(code, id) {
@@ -52,9 +63,20 @@ export function serveAttempts(attempts: string): Plugin {
   };
 }
 
+function writeWorker(exercise: string): string {
+  return `import { serveMine } from '/player/mine-worker.ts';
+serveMine('${exercise}', () => import('/mine/${exercise}.ts'));`;
+}
+
 function throwing(sentence: string): string {
   return `throw new Error(${JSON.stringify(sentence)});`;
 }
 
+const WORKER = /^\/mine\/([\w-]+)\.worker\.js$/;
+/**
+ * The worker may load our modules, but can't connect to anything, start another worker, or turn a text into code. An
+ * attempt with `import()` is refused, so it can't load a solution as a module either.
+ */
+const WORKER_POLICY = "default-src 'none'; script-src 'self'; worker-src 'none'";
 /** The name of the event that announces a saved file. It has to match the one in slides/player/mine.ts. */
 const SAVED = 'kata:mine';

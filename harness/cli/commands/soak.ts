@@ -4,7 +4,7 @@ import { randomInt } from 'node:crypto';
 import { Command, Option } from 'commander';
 import { print, setExitCode } from '../../base/invocation.js';
 import { askedExercise } from '../../workspace/progress/asked-exercise.ts';
-import { attemptsFolder } from '../../workspace/exercises/attempts-folder.ts';
+import { askedFolder } from '../../workspace/exercises/attempts-folder.ts';
 import { type Exercise, numberOf } from '../../workspace/exercises/catalog.ts';
 import { guaranteeTable } from '../../workspace/exercises/guarantee-table.ts';
 import { failureIn, rememberFailure } from '../../workspace/progress/last-failure.ts';
@@ -14,7 +14,7 @@ import type { ExerciseResult } from '../../workspace/runner/run.ts';
 import { shareCommand } from '../screen/screen.ts';
 import { wholeExplanation } from '../screen/whole-explanation.ts';
 import { idleSoakOf, longSoakOf, soakRounds } from '../soaking.ts';
-import { formatPath, workingDirectory } from '../../workspace/exercises/typed-path.ts';
+import { formatPath } from '../../workspace/exercises/typed-path.ts';
 import { plural } from '../../engine/text/plural.ts';
 import { runAskedSolution } from '../asked-solution.ts';
 
@@ -49,8 +49,7 @@ interface SoakOptions {
 /** True if nothing broke. */
 async function soak(query: string | undefined, options: SoakOptions): Promise<boolean> {
   const exercise = askedExercise(query);
-  const from =
-    options.from === undefined ? undefined : attemptsFolder(options.from, workingDirectory());
+  const from = askedFolder(options.from);
   const plan = options.idle
     ? idleSoakOf(exercise)
     : longSoakOf(exercise, options.seed ?? randomInt(2 ** 31), options.runs);

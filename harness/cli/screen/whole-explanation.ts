@@ -1,4 +1,5 @@
 import type { Outcome } from '../../teaching/guarantee/judge.ts';
+import { originalOf } from '../../workspace/exercises/copied-attempts.ts';
 import { attemptIn } from '../../workspace/exercises/attempts-folder.ts';
 import type { Exercise } from '../../workspace/exercises/catalog.ts';
 import { record } from '../../workspace/runner/record.ts';
@@ -12,6 +13,6 @@ export async function wholeExplanation(
   from: string | undefined,
 ): Promise<string> {
   const recording = await record(exercise, outcome, { from });
-  const path = attemptIn(from, exercise);
+  const path = originalOf(attemptIn(from, exercise));
   return explanation(outcome, { path, recording }, { rows: Infinity, columns: width() }).join('\n');
 }

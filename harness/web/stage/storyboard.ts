@@ -3,9 +3,15 @@
 // stop is described by a condition and not by a time, so the same storyboard also fits the run of an attendee's code.
 // `tell` finds the stops in a trace, and stage.ts draws them.
 import type { ProcessId } from '../../engine/simulator/process.ts';
-import type { Trace, TraceEvent } from '../../engine/simulator/trace.ts';
-import { traceData } from '../../engine/counterexample/trace-data.ts';
+import type { TraceEvent } from '../../engine/simulator/trace.ts';
+import type { TraceData } from '../../engine/counterexample/trace-data.ts';
 import { Moments } from '../space-time/moments.ts';
+
+/** What a story needs of a trace. */
+interface Played {
+  readonly processes: readonly ProcessId[];
+  readonly events: readonly TraceEvent[];
+}
 
 /** The processes of a scene, and how their values are drawn. */
 export interface Cast {
@@ -142,18 +148,25 @@ export interface Flight {
 /** A run, matched against its storyboard: what the stage needs to draw each stop. */
 export interface Retelling {
   readonly storyboard: Storyboard;
-  readonly trace: Trace;
+  readonly trace: Played;
   readonly moments: Moments;
   readonly stops: readonly LocatedStop[];
   readonly flights: readonly Flight[];
 }
 
 /** Finds the storyboard's stops in a run, even in one of wrong code. `trouble` is the reason if it ended early. */
-export function tell(storyboard: Storyboard, trace: Trace, trouble?: string): Retelling {
-  const { events } = trace;
-  const last = trace.at(trace.length - 1);
+export function tell(
+  storyboard: Storyboard,
+  {
+    data,
+    events,
+    trouble,
+  }: { data: TraceData; events: Played['events']; trouble: string | undefined },
+): Retelling {
+  const trace = { events, processes: data.processes };
+  const last = events.at(-1)!;
   const stops: LocatedStop[] = [];
-  const moments = new Moments(traceData(trace, []));
+  const moments = new Moments(data);
   const retelling = { storyboard, trace, moments, stops, flights: flightsIn(storyboard, trace) };
   for (const stop of storyboard.stops) {
     const event = find(stop);
@@ -203,12 +216,13 @@ export function tell(storyboard: Storyboard, trace: Trace, trouble?: string): Re
   }
 }
 
-function flightsIn(storyboard: Storyboard, trace: Trace): readonly Flight[] {
+function flightsIn(storyboard: Storyboard, trace: Played): readonly Flight[] {
   const ends = new Map<number | undefined, TraceEvent>();
   for (const event of trace.events) {
     if (event.kind === 'deliver' || event.kind === 'lose') ends.set(event.cause, event);
   }
-  return trace.all('send').flatMap((sent) => {
+  return trace.events.flatMap((sent) => {
+    if (sent.kind !== 'send') return [];
     const value = storyboard.carries(sent);
     const { process: from, to } = sent;
     return value === undefined ? [] : [{ from, to, value, sent, end: ends.get(sent.index) }];
@@ -251,7 +265,7 @@ function stateAfter(storyboard: Storyboard, before: StageState, event: TraceEven
 }
 
 /** The links that are cut after an entry, each in one direction, like `s1 s3`. */
-export function cutsAfter(trace: Trace, index: number): ReadonlySet<string> {
+export function cutsAfter(trace: Played, index: number): ReadonlySet<string> {
   const cuts = new Set<string>();
   for (const event of trace.events.slice(0, index + 1)) {
     if (event.kind === 'cut') for (const link of event.links) cuts.add(link.join(' '));

@@ -2,14 +2,19 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { makeTemporaryFolder } from '../system/temporary-folder.ts';
-import { attemptAt } from './attempts-folder.ts';
+import { askedFolder, attemptIn } from './attempts-folder.ts';
+import { originalOf } from './copied-attempts.ts';
 import { findExercise } from './catalog.ts';
 
 test("--from takes a folder that has nothing but the exercises' files", () => {
   const folder = makeTemporaryFolder();
   const sent = ['00', '01'].map((number) => findExercise(number));
   for (const { id, file } of sent) writeFileSync(join(folder, file), id);
-  for (const each of sent) expect(readFileSync(attemptAt(each, folder), 'utf8')).toBe(each.id);
+  for (const each of sent)
+    expect(readFileSync(attemptIn(askedFolder(folder), each), 'utf8')).toBe(each.id);
+  const copies = askedFolder(folder)!;
+  expect(originalOf(copies)).toBe(folder);
+  expect(originalOf(attemptIn(copies, sent[0]!))).toBe(join(folder, sent[0]!.file));
   writeFileSync(join(folder, 'ben.zip'), '');
-  expect(() => attemptAt(sent[0]!, folder)).toThrow('name the one that you mean');
+  expect(() => askedFolder(folder)).toThrow('name the one that you mean');
 });

@@ -1,21 +1,11 @@
 // Resolves `--from`, the option with which a command runs other code than that in this checkout's `exercises/`.
 // Whatever was typed becomes a "folder of attempts", which has the layout `NN-name/name.ts`.
-import {
-  accessSync,
-  constants,
-  existsSync,
-  mkdirSync,
-  readdirSync,
-  readFileSync,
-  statSync,
-  writeFileSync,
-} from 'node:fs';
+import { accessSync, constants, existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { UserError } from '../../base/user-error.js';
 import { hasDownloadName } from '../../teaching/attempt/download.ts';
-import { save } from '../system/save.ts';
-import { makeTemporaryFolder } from '../system/temporary-folder.ts';
 import { type Exercise, exercises, hasSolutions, locatePath } from './catalog.ts';
+import { copyAttempts } from './copied-attempts.ts';
 import { downloadedAttempts, isJsonDownload } from './downloaded-attempts.ts';
 import { needSolutions } from './solution.ts';
 import { formatPath, workingDirectory, typedPath } from './typed-path.ts';
@@ -42,20 +32,17 @@ export function attemptsFolder(from: string, workingFolder: string): string {
   const download = downloadAt(path, isFolder);
   if (download !== undefined) return unpack(download);
   const place = locatePath(path);
-  if (place !== undefined) return place.folder ?? folderFor([[place.exercise, path]]);
-  if (isFolder) return folderFor(looseAttemptsIn(path));
+  if (place !== undefined) return place.folder ?? folderFor(path, [[place.exercise, path]]);
+  if (isFolder) return folderFor(path, looseAttemptsIn(path));
   throw new UserError(
     `${basename(path)} isn't a folder, and isn't named like an exercise's file, such as lamport-clock.ts.`,
     nextCommand(),
   );
 }
 
-/** The file to run: the attendee's own, or somebody else's. @throws as `attemptsFolder` does */
-export function attemptAt(exercise: Exercise, from: string | undefined): string {
-  return attemptIn(
-    from === undefined ? undefined : attemptsFolder(from, workingDirectory()),
-    exercise,
-  );
+/** The folder of attempts for a command's `--from`, if it has one. @throws as `attemptsFolder` does */
+export function askedFolder(from: string | undefined): string | undefined {
+  return from === undefined ? undefined : attemptsFolder(from, workingDirectory());
 }
 
 /** An exercise's file in a folder of attempts, or else in this checkout. Outages may be in its `outages/`. */
@@ -79,10 +66,11 @@ function downloadAt(path: string, isFolder: boolean): string | undefined {
 
 function unpack(download: string): string {
   const bytes = reading(download, () => readFileSync(download));
-  const folder = makeTemporaryFolder();
   try {
-    for (const [path, code] of downloadedAttempts(download, bytes)) save(join(folder, path), code);
-    return folder;
+    const attempts = [...downloadedAttempts(download, bytes)].map(([path, content]) => {
+      return { path, content, original: join(download, path) };
+    });
+    return copyAttempts(download, attempts);
   } catch (error) {
     if (error instanceof UserError) throw error;
     throw new UserError(`${download} can't be used: ${(error as Error).message}.`, nextCommand());
@@ -108,14 +96,12 @@ function looseAttemptsIn(folder: string): readonly LooseAttempt[] {
   );
 }
 
-function folderFor(attempts: readonly LooseAttempt[]): string {
-  const folder = makeTemporaryFolder();
-  for (const [{ id, file }, path] of attempts) {
-    const bytes = reading(path, () => readFileSync(path));
-    mkdirSync(join(folder, id));
-    writeFileSync(join(folder, id, file), bytes);
-  }
-  return folder;
+function folderFor(source: string, attempts: readonly LooseAttempt[]): string {
+  const copies = attempts.map(([{ id, file }, original]) => {
+    const content = reading(original, () => readFileSync(original));
+    return { path: join(id, file), content, original };
+  });
+  return copyAttempts(source, copies);
 }
 
 function foldersIn(folder: string): readonly string[] {

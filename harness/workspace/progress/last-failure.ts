@@ -8,6 +8,7 @@ import type { Outcome } from '../../teaching/guarantee/judge.ts';
 import type { Failing } from '../../engine/search/search-result.ts';
 import { keepIfStorable } from '../../teaching/guarantee/stored-run.ts';
 import type { Exercise } from '../exercises/catalog.ts';
+import { originalOf } from '../exercises/copied-attempts.ts';
 import { checkFiles } from '../exercises/check-files.ts';
 import { UserError } from '../../base/user-error.js';
 import { focusOf } from '../runner/focus.ts';
@@ -25,7 +26,7 @@ export interface StoredFailure {
   readonly seed: number;
   /** The number of schedules, if `--runs` gave one. */
   readonly runs?: number | undefined;
-  /** The folder that the code came from. Default: `exercises/`. */
+  /** The folder, the file or the ZIP that the code came from. Default: `exercises/`. */
   readonly from?: string | undefined;
   /** The run that failed, if it was generated or searched for. */
   readonly failing?: Failing | undefined;
@@ -51,7 +52,7 @@ export function failureIn(
     guarantee,
     seed,
     runs,
-    from,
+    from: from && originalOf(from),
     failing: keepIfStorable(failing),
     ...(verdict === 'to do' && { isToDo: true }),
   };
@@ -104,7 +105,9 @@ export function stillRed(exercise: Exercise): string | undefined {
 /** The last failure, if it's about this exercise and this folder of attempts. */
 export function lastFailureOf({ id }: Exercise, from?: string): StoredFailure | undefined {
   const failure = parse(readStateFile(FILE) ?? '');
-  return failure?.exercise === id && failure.from === from ? failure : undefined;
+  return failure?.exercise === id && failure.from === (from && originalOf(from))
+    ? failure
+    : undefined;
 }
 
 /** Forgets an exercise's failure when its file is replaced: hints and replays mustn't be about the code that's gone. */

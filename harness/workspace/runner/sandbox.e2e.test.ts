@@ -1,4 +1,5 @@
 import { execFile } from 'node:child_process';
+import { once } from 'node:events';
 import { existsSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { dirname, join } from 'node:path';
@@ -9,7 +10,8 @@ import { findExercise } from '../exercises/catalog.ts';
 import { HERE, listen } from '../system/localhost.ts';
 import { makeTemporaryFolder } from '../system/temporary-folder.ts';
 import { run } from './run.ts';
-import { isForeign, type Sandbox, sandboxes, canStartNode } from './sandbox.ts';
+import { isForeign } from '../exercises/foreign-code.ts';
+import { type Sandbox, sandboxes, canStartNode } from './sandbox.ts';
 import { storeFolder } from './verdict-store.ts';
 import { ROOT } from '../system/paths.js';
 
@@ -21,11 +23,16 @@ afterAll(() => removeFile(forged));
 vi.stubEnv('KATA_VERDICTS', 'off');
 
 const folder = makeTemporaryFolder();
-const [secret, written] = [join(folder, 'secret'), join(folder, 'written')];
+const [secret, written, database] = ['secret', 'written', 'database'].map((name) =>
+  join(folder, name),
+) as [string, string, string];
 writeFileSync(secret, 'the password');
 const server = createServer((socket) => socket.end());
 const port = await listen(server, 0);
-afterAll(() => void server.close());
+const socketFile = join(folder, 'socket');
+const local = createServer((socket) => socket.end());
+if (process.platform !== 'win32') await once(local.listen(socketFile), 'listening');
+afterAll(() => void [server, local].map((each) => each.close()));
 vi.stubEnv('PASSWORD', 'ours');
 const all = await sandboxes();
 
@@ -35,23 +42,31 @@ const ESCAPED = `
   could('read', () => require('fs').readFileSync(${JSON.stringify(secret)}));
   could('write', () => require('fs').writeFileSync(${JSON.stringify(written)}, ''));
   could('store', () => require('fs').writeFileSync(${JSON.stringify(forged)}, ''));
-  could('signal', () => process.kill(${process.pid}, 0));
+  could('sqlite', () => new (require('node:sqlite').DatabaseSync)(${JSON.stringify(database)}));
+  could('signals', () => process.kill(${process.pid}, 0));
   could('variables', () => 'PASSWORD' in process.env);
-  could('', () => {
-    const socket = require('net').connect(${port}, '${HERE}', () => console.log('connect'));
-    socket.on('error', () => {}).resume();
-  });`;
+  const connect = (what, ...to) => could('', () => {
+    require('net').connect(...to, () => console.log(what)).on('error', () => {}).resume();
+  });
+  connect('network', ${port}, '${HERE}');
+  connect('sockets', ${JSON.stringify(socketFile)});`;
 
-async function could({ execPath, execArgv, env }: Omit<Sandbox, 'isComplete' | 'sentences'>) {
+async function could({ execPath, execArgv, env }: Pick<Sandbox, 'execPath' | 'execArgv' | 'env'>) {
   const { stdout } = await promisify(execFile)(execPath, [...execArgv, '-e', ESCAPED], { env });
-  return stdout.split('\n').filter((line) => line !== '');
+  return stdout
+    .split('\n')
+    .filter((line) => line !== '')
+    .toSorted();
 }
 
-test.each(all.filter(canStartNode))('in $execPath, code reaches no file', async (sandbox) => {
-  const mayDo = sandbox.execPath === process.execPath ? ['signal', 'connect'] : [];
-  expect((await could(sandbox)).filter((what) => !mayDo.includes(what))).toEqual([]);
-  expect(existsSync(written)).toBe(false);
-});
+// Windows has no socket in a folder, so the test couldn't show that gap there.
+test.skipIf(process.platform === 'win32').each(all.filter(canStartNode))(
+  'in $execPath, code can only do what the instructor is told',
+  async (sandbox) => {
+    expect(await could(sandbox)).toEqual(sandbox.gaps.toSorted());
+    expect(existsSync(written)).toBe(false);
+  },
+);
 
 const bubblewrap = all.filter(canStartNode).find(({ execPath }) => execPath === 'bwrap');
 
@@ -63,7 +78,9 @@ test.runIf(bubblewrap)("bubblewrap holds even if Node's permissions don't", asyn
 
 test('without a sandbox, the same code can do all of it', async () => {
   const did = await could({ execPath: process.execPath, execArgv: [], env: process.env });
-  expect(did).toEqual(['read', 'write', 'store', 'signal', 'variables', 'connect']);
+  expect(did).toEqual(
+    expect.arrayContaining(['read', 'write', 'store', 'signals', 'variables', 'network']),
+  );
 });
 
 test("only this checkout's own folders are trusted", () => {

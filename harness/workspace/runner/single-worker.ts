@@ -8,7 +8,7 @@ import { checkedMessage } from './check-message.ts';
 import type { WorkerMessage, ToJudge } from './judge-worker.ts';
 import type { WorkerOutcome } from './printed.ts';
 import { type Overdue, processorLimit } from './processor-limit.ts';
-import { sandbox } from './sandbox.ts';
+import { sandboxFor } from './sandbox.ts';
 import { startProcess, takeWorker } from './prefork.ts';
 
 /** The results of a worker, as far as it got. */
@@ -62,7 +62,7 @@ async function judgeOnce(task: ToJudge, options: WorkerOptions): Promise<WorkerR
   const child =
     task.isInBackground && !isForeign
       ? await startProcess('judgeWorker', debugPort === undefined)
-      : await takeWorker(debugPort === undefined, isForeign ? await sandbox() : undefined);
+      : await takeWorker(debugPort === undefined, await sandboxFor(task));
   const stop = killedOnAbort(child, signal);
   const outcomes: WorkerOutcome[] = [];
   let quiz: Quiz | undefined;

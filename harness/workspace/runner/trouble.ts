@@ -4,12 +4,7 @@ import { ToDo } from '../../teaching/attempt/todo.ts';
 import { RuleBroken } from '../../engine/simulator/rule-broken.ts';
 import { checkLineIn, whereIn } from '../../engine/simulator/stack.ts';
 import { RunStopped } from '../../engine/simulator/event-loop.ts';
-
-export interface AttemptError {
-  /** The number of the step that is still to do. */
-  readonly step?: string | undefined;
-  readonly sentence: string;
-}
+import type { AttemptError } from '../../teaching/lab/tables.ts';
 
 /** Turns an attempt's error into a sentence with its place, for labs and live runs, which have no story. */
 export function troubleOf(error: unknown): AttemptError {

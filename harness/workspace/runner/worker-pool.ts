@@ -7,7 +7,7 @@ import type { SearchedSystem } from '../../engine/search/search-result.ts';
 import type { GuaranteeInfo } from '../exercises/listed-guarantees.ts';
 import { checkedMessage } from './check-message.ts';
 import type { PoolJob, WorkerMessage, ToJudge } from './judge-worker.ts';
-import { sandbox } from './sandbox.ts';
+import { sandboxFor } from './sandbox.ts';
 import { poolSize, takeWorker, keepPreforked } from './prefork.ts';
 
 export interface PoolOptions {
@@ -36,7 +36,7 @@ export async function judgeInPool(
   timeoutMs: number,
   { first, onJudged, signal, size = poolSize() }: PoolOptions,
 ): Promise<readonly Outcome[] | undefined> {
-  const workerSandbox = task.isForeign ? await sandbox() : undefined;
+  const workerSandbox = await sandboxFor(task);
   const take = () => takeWorker(true, workerSandbox);
   const children = new Set(await Promise.all(Array.from({ length: size }, take)));
   let queue: JobQueue | undefined;

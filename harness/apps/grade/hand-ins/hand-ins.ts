@@ -2,7 +2,7 @@
 // command line, or the people in the results that earlier runs have saved with --json.
 import { UserError } from '../../../base/user-error.js';
 import { formatPath } from '../../../workspace/exercises/typed-path.ts';
-import { isForeign } from '../../../workspace/runner/sandbox.ts';
+import { isForeign } from '../../../workspace/exercises/foreign-code.ts';
 import { areResults, type GradingJob } from '../job.ts';
 import { joinResults, type Results } from '../parts.ts';
 import { formatsIn } from '../reports/formats.ts';

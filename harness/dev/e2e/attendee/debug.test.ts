@@ -3,21 +3,23 @@ import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { join } from 'node:path';
-import { expect, onTestFinished, test } from 'vitest';
+import { afterAll, expect, onTestFinished, test } from 'vitest';
 import { DEFAULT_SEED } from '../../../engine/search/search-target.ts';
 import { type Exercise, findExercise } from '../../../workspace/exercises/catalog.ts';
 import { tokenOf, versionOf } from '../../../workspace/progress/last-failure.ts';
 import { outsideOfVitest, spawnCommand } from '../command.ts';
 import { terminal } from '../terminal.ts';
-import { ROOT } from '../../../workspace/system/paths.js';
-import { makeTemporaryFolder } from '../../../workspace/system/temporary-folder.ts';
+import { copyCheckout } from '../copied-checkout.ts';
 import { hasTmux } from '../../verify/installed.ts';
 import { save } from '../../../workspace/system/save.ts';
 import { listen } from '../../../workspace/system/localhost.ts';
 
 const paxos = findExercise('05');
 const quorum = findExercise('00');
-const from = makeTemporaryFolder('their own ');
+// A debugger only gets a checkout's own code.
+const kata = copyCheckout({ name: 'their own ' });
+afterAll(kata.remove);
+const from = join(kata.root, '.kata', 'mistake');
 
 /** Writes an attempt: the solution with some edits. Returns the line of a method. */
 function attempt(
@@ -37,7 +39,7 @@ function attempt(
 /** A program, and somebody who reads and types. */
 function talkTo(...args: readonly string[]) {
   const env = { ...outsideOfVitest(), KATA_FORGETS: '1', NO_COLOR: '1' };
-  const child = spawn(process.execPath, args, { cwd: ROOT, env });
+  const child = spawn(process.execPath, args, { cwd: kata.root, env });
   // `node inspect` waits for more commands.
   onTestFinished(() => void child.kill());
   let text = '';
@@ -166,7 +168,7 @@ test.skipIf(!hasTmux())(
   async () => {
     attempt(quorum, [['Math.floor(n / 2) + 1', 'Math.ceil(n / 2)']], 'receive');
     const typed = `node ${LAUNCH} test 00 majority --from "${from}" --port 0`;
-    const screen = terminal(typed, { cwd: ROOT, env: { KATA_FORGETS: '1' } });
+    const screen = terminal(typed, { cwd: kata.root, env: { KATA_FORGETS: '1' } });
     await screen.says('Next: attach your debugger');
   },
 );

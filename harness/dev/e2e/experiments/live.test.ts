@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { mkdtempSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
-import { describe, expect, test } from 'vitest';
+import { afterAll, describe, expect, test } from 'vitest';
 import { findExercise } from '../../../workspace/exercises/catalog.ts';
 import { outsideOfVitest, temporaryIn, withBareDashes } from '../command.ts';
 import { waitUntilEmpty } from '../wait-until-empty.ts';
@@ -12,21 +12,30 @@ import { ROOT } from '../../../workspace/system/paths.js';
 import { copy } from '../../../base/platform/files.js';
 import { makeTemporaryFolder } from '../../../workspace/system/temporary-folder.ts';
 import { hasTmux } from '../../verify/installed.ts';
+import { copyCheckout } from '../copied-checkout.ts';
 import { fetchUnpooled } from '../fetch-unpooled.ts';
 
 const folder = makeTemporaryFolder('live ');
+// Real servers only run a checkout's own code, so the edited answers go into a copy.
+const kata = copyCheckout();
+afterAll(kata.remove);
 
 /** `npm run live` with the disks in a folder of their own. */
 function started(...args: readonly string[]) {
   const disks = mkdtempSync(join(folder, 'disks '));
-  const child = spawn(process.execPath, [join(ROOT, 'harness/cli/launch.js'), 'live', ...args], {
-    env: {
-      ...outsideOfVitest(),
-      NO_COLOR: '1',
-      ...temporaryIn(disks),
+  const child = spawn(
+    process.execPath,
+    [join(kata.root, 'harness/cli/launch.js'), 'live', ...args],
+    {
+      cwd: kata.root,
+      env: {
+        ...outsideOfVitest(),
+        NO_COLOR: '1',
+        ...temporaryIn(disks),
+      },
+      stdio: ['ignore', 'pipe', 'pipe'],
     },
-    stdio: ['ignore', 'pipe', 'pipe'],
-  });
+  );
   return { child, disks };
 }
 
@@ -44,15 +53,16 @@ async function ran(...args: readonly string[]) {
   };
 }
 
-/** The solution of an exercise with an edit, in a folder of its own. */
-function edited(number: string, name: string, from: string, to: string): string {
+/** The solution of an exercise with an edit, as the copy's known mistake. */
+function edited(number: string, from: string, to: string): string {
   const { id, file, solution } = findExercise(number);
-  const path = join(folder, name, id, file);
+  const mistakes = join(kata.root, '.kata', 'mistake');
+  const path = join(mistakes, id, file);
   copy(solution, path);
   const text = readFileSync(path, 'utf8');
   expect(text).toContain(from);
   writeFileSync(path, text.replace(from, to));
-  return join(folder, name);
+  return mistakes;
 }
 
 /** Reads, or writes `body`. A server says 504 after some seconds without a leader, and a client then asks again. */
@@ -72,7 +82,7 @@ describe.concurrent('npm run live without a terminal', () => {
 
   test('judges what real processes did by the laws of the exercise', async () => {
     const says = "this.send(from, { type: 'WriteReply', id, outcome: 'done', leaderId: this.id });";
-    const from = edited('11', 'hasty', 'this.answerLater(from, id);', says);
+    const from = edited('11', 'this.answerLater(from, id);', says);
     const { exitCode, said } = await ran('11', '--from', from, '--kills', '1');
     expect(said).toMatch(/told \w+ at \d+ ms that '\w+' is done, but hadn't applied it/);
     expect(exitCode).toBe(1);
@@ -81,7 +91,7 @@ describe.concurrent('npm run live without a terminal', () => {
   test('names the process and the line that threw, and the others carry on', async () => {
     const first = 'this.seeTerm(message.term);';
     const thrown = `if (this.id === 's2') throw new Error('lost my way');`;
-    const from = edited('06', 'thrower', first, `${thrown}\n${first}`);
+    const from = edited('06', first, `${thrown}\n${first}`);
     const { exitCode, said } = await ran('06', '--from', from);
     expect(said).toMatch(/s2 stopped\. lost my way \(.*raft-leader-election\.ts: ?\d+: ?\d+\)/);
     expect(said).toMatch(/s[13] leads term \d/);
@@ -89,7 +99,7 @@ describe.concurrent('npm run live without a terminal', () => {
   });
 
   test('catches a store whose leader answers from memory', async () => {
-    const from = edited('22', 'stale', 'this.ofMajority(this.heard, this.round)', 'this.round');
+    const from = edited('22', 'this.ofMajority(this.heard, this.round)', 'this.round');
     const { exitCode, said } = await ran('22', '--from', from, '--cuts', '10');
     expect(said).toMatch(
       /Wrong answer: s\d answered "get x" with .* But before that request began/,
@@ -99,9 +109,10 @@ describe.concurrent('npm run live without a terminal', () => {
   });
 
   test('waits for no leader if a store has none', async () => {
-    const { id, file, solution } = findExercise('22');
-    copy(join(solution, '../grader/also-right/caspaxos.ts'), join(folder, 'caspaxos', id, file));
-    const { exitCode, said } = await ran('22', '--from', join(folder, 'caspaxos'), '--kills', '1');
+    const design = 'solutions/22-key-value-store/grader/also-right/caspaxos.ts';
+    const other = 'solutions/22-key-value-store/other-key-value-store.ts';
+    kata.write(other, kata.read(design));
+    const { exitCode, said } = await ran('22', '--from', join(kata.root, other), '--kills', '1');
     expect(said).toMatch(/No guarantee broke in \d+ reads and writes\./);
     expect(exitCode).toBe(0);
   });

@@ -1,8 +1,14 @@
 // Says what has to be measured for a lab's tables, and fills them with the results.
-import type { LabSettings } from '../../teaching/lab/controls.ts';
-import type { InteractiveLab, LabFacts } from '../../teaching/lab/interactive-lab.ts';
-import { changeSettings } from '../../teaching/lab/judge-question.ts';
-import type { AttemptError } from '../../workspace/runner/trouble.ts';
+import type { LabSettings } from './controls.ts';
+import type { InteractiveLab, LabFacts } from './interactive-lab.ts';
+import { changeSettings } from './judge-question.ts';
+
+/** Why an attempt couldn't be run. */
+export interface AttemptError {
+  /** The number of the step that is still to do. */
+  readonly step?: string | undefined;
+  readonly sentence: string;
+}
 
 /** The runs of one job. */
 export interface Result {
