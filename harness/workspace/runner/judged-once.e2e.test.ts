@@ -1,14 +1,20 @@
-import { appendFileSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
-import { basename, join } from 'node:path';
+import {
+  appendFileSync,
+  readdirSync,
+  readFileSync,
+  statSync,
+  utimesSync,
+  writeFileSync,
+} from 'node:fs';
+import { join, relative } from 'node:path';
 import { afterAll, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { saveAttempt, editSolution, folder, solution } from '../../dev/e2e/clock-attempts.ts';
 import { command } from '../../dev/e2e/command.ts';
 import { copyCheckout } from '../../dev/e2e/copied-checkout.ts';
 import { findExercise, SOLUTIONS } from '../exercises/catalog.ts';
+import { save } from '../system/save.ts';
 import { makeTemporaryFolder } from '../system/temporary-folder.ts';
-import type { Judgement } from './judged-once.ts';
 import { run } from './run.ts';
-import { readVerdict, storeVerdict } from './verdict-store.ts';
 
 const clock = findExercise('01');
 const TICK = 'this.time += 1;';
@@ -159,29 +165,25 @@ describe('with an empty store', () => {
     expect(await command(['test', '01', '--from', from])).toEqual(first);
   });
 
-  test('a forged verdict in a hand-in counts for nothing', async () => {
+  test('a verdict that comes with a hand-in is never read', async () => {
     const from = editSolution('forger', TICK, '');
-    const points = async () => {
-      const { stdout } = await command(['grade', from, '--only', '01', '--json']);
-      return JSON.parse(stdout).checkouts[0].points as number;
-    };
-    const honest = await points();
-    const hash = basename(storedFiles()[0]!, '.verdict');
-    const { path, judgement } = readVerdict<{ path: string; judgement: Judgement }>(hash)!;
-    const outcomes = judgement.outcomes.map((each) => ({
-      ...each,
-      verdict: 'holds',
-      points: each.of,
-      isViolation: false,
-    }));
-    for (const place of ['.kata', '.kata/verdicts', 'node_modules/.cache/kata/verdicts']) {
-      useStore(join(from, place));
-      storeVerdict(hash, { path, judgement: { ...judgement, outcomes } });
+    const grade = () => command(['grade', from, '--only', '01', '--json']);
+    await grade();
+    const [own, name] = [store, relative(store, storedFiles()[0]!)];
+    const places = ['.kata', '.kata/verdicts', 'node_modules/.cache/kata/verdicts'].map((place) =>
+      join(from, place),
+    );
+    for (const place of places) {
+      save(join(place, name), readFileSync(join(own, name)));
+      utimesSync(join(place, name), 0, 0);
     }
-    // The forgery is good enough to work in the instructor's own store.
-    expect(await points()).toBe(100);
+    // Reading a verdict renews its file's time.
+    const listRead = () => places.filter((place) => statSync(join(place, name)).mtimeMs > 0);
     useStore('');
-    expect(await points()).toBe(honest);
-    expect(honest).toBeLessThan(100);
+    await grade();
+    expect(listRead()).toEqual([]);
+    useStore(places[0]!);
+    await grade();
+    expect(listRead()).toEqual([places[0]]);
   });
 });

@@ -1,15 +1,16 @@
 import { readdirSync, readFileSync, statSync, utimesSync, writeFileSync } from 'node:fs';
 import { randomBytes } from 'node:crypto';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
+import { gunzipSync } from 'node:zlib';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { makeTemporaryFolder } from '../system/temporary-folder.ts';
-import { hashData, MAX_SHARD_BYTES, readVerdict, storeVerdict } from './verdict-store.ts';
+import { fileFor, hashData, MAX_SHARD_BYTES, readVerdict, storeVerdict } from './verdict-store.ts';
 
 let store: string;
 beforeEach(() => void vi.stubEnv('KATA_VERDICTS', (store = makeTemporaryFolder())));
 afterEach(() => void vi.unstubAllEnvs());
 
-const fileOf = (hash: string) => join(store, hash.slice(0, 2), `${hash}.verdict`);
+const fileOf = (hash: string) => fileFor(hash)!;
 const [A, B] = [hashData('a'), hashData('b')];
 
 test('a verdict comes back whole, also with what JSON would lose', () => {
@@ -17,6 +18,13 @@ test('a verdict comes back whole, also with what JSON would lose', () => {
   storeVerdict(A, verdict);
   expect(readVerdict(A)).toStrictEqual(verdict);
   expect(readVerdict(B)).toBeUndefined();
+});
+
+test("a verdict's file reveals neither the verdict nor its hash", () => {
+  storeVerdict(A, 'violated');
+  expect(fileOf(A)).not.toContain(A);
+  expect(readFileSync(fileOf(A)).includes('violated')).toBe(false);
+  expect(() => gunzipSync(readFileSync(fileOf(A)))).toThrow('header');
 });
 
 test('values that JSON confuses have different hashes, and a function is refused', () => {
@@ -77,5 +85,5 @@ test('a full shard loses the verdict that was used longest ago, and no other fil
 test("a verdict that's larger than a shard isn't stored, and pushes nothing out", () => {
   storeVerdict('001', 'holds');
   storeVerdict('002', randomBytes(MAX_SHARD_BYTES + 1));
-  expect(readdirSync(join(store, '00'))).toEqual(['001.verdict']);
+  expect(readdirSync(join(store, '00'))).toEqual([basename(fileOf('001'))]);
 });

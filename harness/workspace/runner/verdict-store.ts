@@ -2,8 +2,11 @@
 // verdict, and it's enough to judge them once. This file keeps the results on disk, each under a hash of everything that
 // it depends on. judged-once.ts says what that is for an attempt.
 //
+// People pass on their `node_modules`, and an instructor's store has the failures of students and of private guarantees.
+// So each verdict is encrypted with its hash, which only somebody who has that code and those tests can compute.
+//
 // The store is only a cache. Whatever goes wrong with it counts as "not stored", and the caller judges again.
-import { createHash, randomUUID } from 'node:crypto';
+import { createCipheriv, createDecipheriv, createHash, randomBytes, randomUUID } from 'node:crypto';
 import { mkdirSync, readdirSync, readFileSync, statSync, utimesSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { deserialize, serialize } from 'node:v8';
@@ -41,12 +44,11 @@ function isKeptByJson(value: unknown): boolean {
 export function readVerdict<Value>(hash: string): Value | undefined {
   const file = fileFor(hash);
   if (file === undefined) return undefined;
-  // gzip has a checksum, so a damaged file throws.
-  const entry = tryToGet(() => deserialize(gunzipSync(readFileSync(file))) as StoreEntry<Value>);
-  if (entry?.hash !== hash) return undefined;
+  const value = tryToGet(() => deserialize(gunzipSync(decrypt(readFileSync(file), hash))) as Value);
+  if (value === undefined) return undefined;
   // The time of a file says when it was last used.
   tryToGet(() => utimesSync(file, new Date(), new Date()));
-  return entry.value;
+  return value;
 }
 
 /** Stores a verdict under a hash, if the store can be written, and removes the least recently used ones to make room. */
@@ -54,7 +56,7 @@ export function storeVerdict(hash: string, value: unknown): void {
   const file = fileFor(hash);
   if (file === undefined) return;
   tryToGet(() => {
-    const bytes = gzipSync(serialize({ hash, value } satisfies StoreEntry<unknown>));
+    const bytes = encrypt(gzipSync(serialize(value)), hash);
     if (bytes.length > MAX_SHARD_BYTES) return;
     mkdirSync(dirname(file), { recursive: true });
     writeAtomically(file, bytes, { draft: `${file}.${randomUUID()}` });
@@ -62,10 +64,30 @@ export function storeVerdict(hash: string, value: unknown): void {
   });
 }
 
-interface StoreEntry<Value> {
-  readonly hash: string;
-  readonly value: Value;
+function encrypt(bytes: Buffer, hash: string): Buffer {
+  const nonce = randomBytes(NONCE_BYTES);
+  const cipher = createCipheriv(CIPHER, derive('key', hash), nonce);
+  return Buffer.concat([nonce, cipher.update(bytes), cipher.final(), cipher.getAuthTag()]);
 }
+
+/** @throws if the bytes are damaged, or belong to another hash */
+function decrypt(bytes: Buffer, hash: string): Buffer {
+  const decipher = createDecipheriv(CIPHER, derive('key', hash), bytes.subarray(0, NONCE_BYTES));
+  decipher.setAuthTag(bytes.subarray(-TAG_BYTES));
+  return Buffer.concat([
+    decipher.update(bytes.subarray(NONCE_BYTES, -TAG_BYTES)),
+    decipher.final(),
+  ]);
+}
+
+/** A file's name mustn't reveal its key, so each is a further hash. */
+function derive(purpose: 'key' | 'name', hash: string): Buffer {
+  return createHash('sha256').update(`${purpose} ${hash}`).digest();
+}
+
+const CIPHER = 'aes-256-gcm';
+const NONCE_BYTES = 12;
+const TAG_BYTES = 16;
 
 /** The store's folder, which the variable `KATA_VERDICTS` can name. Undefined if that says `off`. */
 export function storeFolder(): string | undefined {
@@ -74,9 +96,11 @@ export function storeFolder(): string | undefined {
   return asked ? resolve(ROOT, asked) : DEFAULT_FOLDER;
 }
 
-function fileFor(hash: string): string | undefined {
+export function fileFor(hash: string): string | undefined {
   const folder = storeFolder();
-  return folder && join(folder, hash.slice(0, 2), `${hash}.verdict`);
+  return (
+    folder && join(folder, hash.slice(0, 2), `${derive('name', hash).toString('hex')}.verdict`)
+  );
 }
 
 /** Removes a shard's least recently used verdicts until the rest fit into its share of the limit. */
