@@ -13,26 +13,31 @@ import { ROOT } from '../../workspace/system/paths.js';
 import { COURSE_FILE } from '../../base/hand-out-files.js';
 import { numberOf } from '../../workspace/exercises/catalog.ts';
 import { course } from '../../workspace/exercises/course.ts';
-import { giveAways } from '../../workspace/exercises/give-aways.ts';
 import { privatePartOf } from '../../workspace/exercises/private-tests.ts';
 
 export const command = new Command()
   .description('Brings the new kata, and keeps your exercises as you wrote them.')
   .argument('[source]', "an address of git's, or a packed kata. Default: where this one came from")
   .option('--hand-out <folder>', 'for instructors: makes or updates a kata without solutions there')
-  .action((source: string | undefined, { handOut: typed }: { readonly handOut?: string }) => {
+  .option('--reveal', "hands out an exercise although it has a part of another one's answer")
+  .action((source: string | undefined, { handOut: typed, reveal = false }: UpdateOptions) => {
     if (typed === undefined) return update(ROOT, source);
     if (source !== undefined)
       throw new UserError(
         'A hand-out is made from this checkout, so update that first.',
         `npm run update ${formatPath(source)}`,
       );
-    return handOutTo(typed);
+    return handOutTo(typed, reveal);
   });
 
-async function handOutTo(typed: string): Promise<void> {
+interface UpdateOptions {
+  readonly handOut?: string;
+  readonly reveal?: boolean;
+}
+
+async function handOutTo(typed: string, reveal: boolean): Promise<void> {
   const folder = resolve(workingDirectory(), typed);
-  const { isNew, before } = await handOut(folder);
+  const { isNew, before } = await handOut(folder, { reveal });
   const { modules, isCustom } = course(folder);
   const only = isCustom ? ` Its exercises are ${modules.map(numberOf).join(', ')}.` : '';
   const said = [
@@ -43,16 +48,6 @@ async function handOutTo(typed: string): Promise<void> {
     said.push(
       `The private guarantees of ${withPrivate.join(', ')} stay here. Students are only told that there are some.`,
     );
-  const leaks = giveAways(folder, modules);
-  if (leaks.length > 0) {
-    const undo =
-      isNew && before
-        ? `type git reset --hard ${before.commit} in that folder`
-        : 'use a new folder';
-    said.push(
-      `Warning: ${leaks.join(' ')} If that isn't handed in yet, leave the other out of ${COURSE_FILE}. Git keeps what was handed out, so ${undo} before you try again.`,
-    );
-  }
   const gone = before?.exercises.filter((id) => !existsSync(join(folder, 'exercises', id))) ?? [];
   if (gone.length > 0)
     said.push(

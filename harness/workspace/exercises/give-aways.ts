@@ -1,23 +1,34 @@
-// Warns an instructor if a hand-out gives an answer away, because one exercise's code contains a part of another's
+// Finds out whether a hand-out would give an answer away, because one exercise's code contains a part of another's
 // solution. Like a plagiarism checker, it compares the short sequences of tokens that the files share.
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { numberOf } from './catalog.ts';
 import type { Module } from './course.ts';
 
-/** A sentence for each graded exercise whose answer is partly in another one's folder of this hand-out. */
-export function giveAways(handOut: string, modules: readonly Module[]): readonly string[] {
-  const given = modules.map((each) => {
-    const folder = join(handOut, each.folder);
+/**
+ * A sentence for each graded exercise whose answer is partly in another one's folder.
+ *
+ * @param stubs the exercises of the hand-out, each with the code that people begin with
+ * @param handedOut the ids of the exercises that people have already, and whose give-aways are therefore no news
+ */
+export function giveAways(
+  stubs: ReadonlyMap<Module, string>,
+  handedOut: readonly string[],
+): readonly string[] {
+  const given = [...stubs].map(([each, stub]) => {
+    const folder = dirname(each.stub);
     const files = readdirSync(folder, { recursive: true, encoding: 'utf8' });
-    const code = files.filter((file) => file.endsWith('.ts'));
-    return [each, phrasesIn(code.map((file) => join(folder, file)))] as const;
+    const others = files.filter((file) => file.endsWith('.ts') && file !== each.file);
+    const code = others.map((file) => readFileSync(join(folder, file), 'utf8'));
+    return [each, phrasesIn([stub, ...code].join('\n'))] as const;
   });
-  return modules.flatMap((graded) => {
+  return [...stubs].flatMap(([graded, stubCode]) => {
     if (graded.weight === 0 || !existsSync(graded.solution)) return [];
-    const stub = phrasesIn([join(handOut, graded.folder, graded.file)]);
-    const answer = [...phrasesIn([graded.solution])].filter((phrase) => !stub.has(phrase));
+    const stub = phrasesIn(stubCode);
+    const solution = phrasesIn(readFileSync(graded.solution, 'utf8'));
+    const answer = [...solution].filter((phrase) => !stub.has(phrase));
     return given.flatMap(([other, phrases]) => {
+      if ([graded, other].every(({ id }) => handedOut.includes(id))) return [];
       const share = answer.filter((phrase) => phrases.has(phrase)).length / answer.length;
       if (other === graded || !(share >= MIN_SHARE)) return [];
       const part = share > 0.5 ? 'most' : 'a part';
@@ -27,8 +38,7 @@ export function giveAways(handOut: string, modules: readonly Module[]): readonly
 }
 
 /** All runs of a few tokens, without comments: the shingles that plagiarism checkers compare. */
-function phrasesIn(files: readonly string[]): ReadonlySet<string> {
-  const code = files.map((file) => readFileSync(file, 'utf8')).join('\n');
+function phrasesIn(code: string): ReadonlySet<string> {
   const tokens = code.replaceAll(/\/\/.*|\/\*[^]*?\*\//g, '').match(/\w+|[^\s\w;,]/g) ?? [];
   return new Set(tokens.slice(TOKENS - 1).map((_, i) => tokens.slice(i, i + TOKENS).join(' ')));
 }

@@ -7,6 +7,9 @@ import { ROOT } from '../system/paths.js';
 import { makeTemporaryFolder } from '../system/temporary-folder.ts';
 import { copy, removeFile } from '../../base/platform/files.js';
 import { remember, readStateFile } from '../system/state-dir.ts';
+import { giveAways } from './give-aways.ts';
+import { formatPath } from './typed-path.ts';
+import { paragraph } from '../terminal/paragraph.ts';
 import { needBlank } from './blank.ts';
 import { type Exercise, EXERCISE_FOLDER } from './catalog.ts';
 import { course } from './course.ts';
@@ -20,9 +23,12 @@ import { refuseCommittedLeaks, refuseLeaks } from './private-leaks.ts';
  *
  * @returns whether anything has changed, and what the hand-out was before, if there was one
  * @throws UserError if the folder has other files or changes that aren't committed, an exercise isn't committed, or
- *   private guarantees would get out
+ *   private guarantees would get out. So would an answer that's in another exercise, unless `reveal` allows that
  */
-export async function handOut(folder: string): Promise<{
+export async function handOut(
+  folder: string,
+  { reveal = false } = {},
+): Promise<{
   readonly isNew: boolean;
   readonly before: Earlier | undefined;
 }> {
@@ -39,11 +45,19 @@ export async function handOut(folder: string): Promise<{
       'commit it with its solution, and run this again',
     );
   const modules = taught.modules.filter(isCommitted);
-  const stubs = modules.map((each) => {
-    const code = each.isBlank ? needBlank(each) : stubInGit(each, AGAIN);
-    return [join(folder, each.folder, each.file), code] as const;
-  });
+  const stubs = new Map(
+    modules.map((each) => [each, each.isBlank ? needBlank(each) : stubInGit(each, AGAIN)]),
+  );
   const before = existsSync(folder) && !isEmpty(folder) ? earlierIn(folder) : undefined;
+  // This comes before anything is written, because git would keep the answer in the hand-out's history.
+  const leaks = reveal ? [] : giveAways(stubs, before?.exercises ?? []);
+  if (leaks.length > 0)
+    throw new UserError(
+      paragraph(
+        `${leaks.join(' ')} So nothing was handed out. Leave such an exercise out of ${COURSE_FILE} until the other one has been handed in.`,
+      ).trim(),
+      `if the answers needn't be secret any more, npm run update -- --hand-out ${formatPath(folder)} --reveal`,
+    );
   const goodRuns = [];
   for (const each of modules) goodRuns.push([each, await goodRunOf(each)] as const);
   const isLeftOut = (path: string) =>
@@ -64,7 +78,7 @@ export async function handOut(folder: string): Promise<{
     .filter((path) => path !== '' && !ANSWERS.test(path) && !isLeftOut(path))
     .join('\0');
   git(ROOT, ['checkout-index', '--force', '-z', '--stdin', `--prefix=${folder}/`], { env, input });
-  for (const [path, stub] of stubs) writeFileSync(path, stub);
+  for (const [each, stub] of stubs) writeFileSync(join(folder, each.folder, each.file), stub);
   for (const [each, run] of goodRuns) if (run) await saveGoodRun(folder, each, run);
   // The file that chose the exercises, even if it isn't committed.
   removeFile(join(folder, COURSE_FILE));

@@ -42,7 +42,7 @@ beforeAll(() => {
   // An instructor may have committed an answer.
   instructor.write(attempt, instructor.read(solution));
   commitFiles(instructor.root);
-  instructor.spawned(['update', '--hand-out', handOut]);
+  instructor.spawned(['update', '--hand-out', handOut, '--reveal']);
   clone(handOut, attendee);
   copyCompiled(attendee);
   writeFileSync(join(attendee, attempt), wrong);

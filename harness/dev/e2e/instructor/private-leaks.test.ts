@@ -116,7 +116,7 @@ test("a room's clone lacks them, even if they're committed meanwhile", async () 
 
 test('a hand-out only says that there are some', async () => {
   const handOut = join(folder, 'class');
-  expect(lecturer.spawned(['update', '--hand-out', handOut]).said).toContain(
+  expect(lecturer.spawned(['update', '--hand-out', handOut, '--reveal']).said).toContain(
     'The private guarantees of 01 stay here.',
   );
   expectOnlyPublic(objectsIn(handOut));
