@@ -1,4 +1,4 @@
-// What is said about a grade that has private guarantees.
+// What is said about a grade that has private guarantees, or errors.
 import { expect, test } from 'vitest';
 import {
   findRunError,
@@ -6,7 +6,9 @@ import {
   scoresOf,
   sumOf,
   withCourseCap,
+  withErrorsIn,
 } from './grade-checkout.ts';
+import { findExercise } from '../../../workspace/exercises/catalog.ts';
 import { remarksOnMarks } from '../reports/grade-table.ts';
 
 const open = { id: 'open', verdict: 'holds', points: 100, of: 100, story: '' } as const;
@@ -34,4 +36,18 @@ test.each([
 ])("with public points capped at 40 and a course's cap of %i, the scores are %j", (cap, scores) => {
   const grade = withCourseCap({ ...gradeWith(open, secret), points: 60, unsafe: 'open' }, cap);
   expect(scoresOf(grade).map(({ points }) => points)).toEqual(scores);
+});
+
+test.each([
+  ['/tmp/kata-1/00-majority-quorum/majority-quorum.ts', 'ada$&.ts'],
+  ['C:\\Temp\\kata-1\\00-majority-quorum\\majority-quorum.ts', 'ada$&.ts'],
+  ['00-majority-quorum/majority-quorum.test.ts', '00-majority-quorum/majority-quorum.test.ts'],
+])('an error in %s is reported in %s', (judged, shown) => {
+  const errorIn = (file: string) => ({
+    ...open,
+    story: `It threw.\n   at ${file}:3`,
+    failure: { kind: 'error', promise: '', sentence: '', location: { file, line: 3 } } as const,
+  });
+  const grade = withErrorsIn('ada$&.ts', gradeWith(errorIn(judged)), findExercise('00'));
+  expect(grade.guarantees).toEqual([errorIn(shown)]);
 });
