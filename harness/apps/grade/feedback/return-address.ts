@@ -6,6 +6,7 @@
 // https://github.com/moodle/moodle/blob/0203d8f26027201de1d7d1ec8d8aa3cdcc4f5d5d/mod/assign/feedback/file/importziplib.php
 import type { Way } from '../hand-ins/left-out.ts';
 import { accountOf, uploadNamed } from '../hand-ins/platforms.ts';
+import type { Roster } from '../roster/roster.ts';
 
 /** Where somebody's page has to be in a ZIP, so that a platform's importer gives it to them. */
 export interface ReturnAddress {
@@ -28,6 +29,7 @@ export function returnAddressOf(
   ways: readonly Way[],
   accounts: ReadonlySet<string>,
   group: string | undefined,
+  roster?: Roster,
 ): ReturnAddress | undefined {
   const uploads = ways.flatMap(([, ...names]) => {
     const whole = names.find(uploadNamed)?.normalize('NFC') ?? '';
@@ -46,6 +48,9 @@ export function returnAddressOf(
   if (platform !== 'Moodle' || id === '') return undefined;
   // Older downloads have a folder for each member, named after the group and the member.
   const hasGroupId = group !== undefined && !name.startsWith(`${group}-`);
+  // An older importer takes a group's id for a student's, so the worksheet has to show that no student has this one.
+  if (hasGroupId && (roster?.platform !== 'Moodle' || roster.students.some((it) => it.id === id)))
+    return undefined;
   // The id has to follow the first underscore. Moodle before 4.1 needs the last one.
   return {
     platform,

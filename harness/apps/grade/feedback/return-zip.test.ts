@@ -6,12 +6,20 @@ import AdmZip from 'adm-zip';
 import { beforeEach, expect, test } from 'vitest';
 import { makeTemporaryFolder } from '../../../workspace/system/temporary-folder.ts';
 import { accountOf, uploadOn } from '../hand-ins/platforms.ts';
+import type { Roster } from '../roster/roster.ts';
 import { returnAddressOf } from './return-address.ts';
 import { writeReturnZip } from './return-zip.ts';
 
-function addressOf(files: readonly string[], group?: string) {
+const WORKSHEET = { platform: 'Moodle', students: [{ id: '1' }, { id: '2' }] } as unknown as Roster;
+
+function addressOf(files: readonly string[], group?: string, roster = WORKSHEET) {
   const ways = files.map((file) => ['class', ...file.split('/')] as const);
-  return returnAddressOf(ways, new Set(ways.map((way) => accountOf(uploadOn(way)!))), group);
+  return returnAddressOf(
+    ways,
+    new Set(ways.map((way) => accountOf(uploadOn(way)!))),
+    group,
+    roster,
+  );
 }
 
 test.each([
@@ -90,8 +98,16 @@ test.each(['red_assignsubmission_file', 'red_1_link.html'])(
   },
 );
 
-test('the advice to rename a page comes with the first ZIP only', () => {
-  const write = () => writeReturnZip(folder, [member('Ada', 'red_1_900_a.ts', '10')]).join(' ');
-  expect(write()).toContain('rename it');
-  expect(write()).not.toContain('rename it');
+test("an older Moodle can't give a group's page to a student with the same id", () => {
+  expect(addressOf(['red_1_assignsubmission_file'], 'red')).toBeUndefined();
+  const plainList = { ...WORKSHEET, platform: undefined };
+  expect(addressOf(['red_7_assignsubmission_file'], 'red', plainList)).toBeUndefined();
+});
+
+test("Canvas's users with the same file are a group, even if nobody has named it", () => {
+  const people = ['ada_1_900_a.ts', 'bob_2_900_a.ts', 'cy_3_901_a.ts'].map((file) => ({
+    ...member(file.split('_')[0]!, file, file),
+    group: undefined,
+  }));
+  expect(writeReturnZip(folder, people).join(' ')).toContain('Canvas to ada; bob.');
 });

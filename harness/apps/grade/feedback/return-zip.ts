@@ -30,11 +30,8 @@ export function writeReturnZip(folder: string, people: readonly Recipient[]): re
     const missing = people.filter((each) => !included.includes(each)).map(({ name }) => name);
     const sentences: string[] = [];
     if (included.length > 0) {
-      const isFirst = !existsSync(join(folder, file));
       save(join(folder, file), zipped(new Map(included.map(entryOf))));
       sentences.push(`To return the pages, upload ${file} from that folder to ${platform}.`);
-      if (isFirst && included.some((each) => needsRenaming(each))) sentences.push(RENAME);
-      if (included.some(({ returnTo }) => returnTo?.hasGroupId)) sentences.push(CHECK_GROUPS);
     } else if (existsSync(join(folder, file))) {
       removeFile(join(folder, file));
       sentences.push(`${file} had the pages of an earlier run, so it was removed.`);
@@ -55,8 +52,15 @@ function platformOf({ returnTo, checkout }: Recipient): string | undefined {
 /** Whether the other person would get this page too. Canvas gives a comment to the whole group. */
 function reaches({ returnTo, group }: Recipient, other: Recipient): boolean {
   if (returnTo?.path === other.returnTo?.path) return true;
+  // The members of a group that nobody has named still have the same file, with the same id.
+  if (returnTo?.platform === 'Canvas' && fileIdIn(returnTo) === fileIdIn(other.returnTo))
+    return true;
   const isForGroup = returnTo?.platform === 'Canvas' || returnTo?.hasGroupId === true;
   return isForGroup && group !== undefined && group === other.group;
+}
+
+function fileIdIn(address: Recipient['returnTo']): number | undefined {
+  return address && uploadNamed(address.path)?.serial;
 }
 
 function entryOf(person: Recipient): readonly [path: string, content: Buffer] {
@@ -76,7 +80,3 @@ function zipped(files: ReadonlyMap<string, Buffer>): Buffer {
 }
 
 const FIRST_LINE = '<!-- Your feedback: rename this file to feedback.html, and open it. -->\n';
-const CHECK_GROUPS =
-  "Check the names that Moodle lists before you confirm: an older importer takes a group's id for a student's.";
-const RENAME =
-  'Canvas names each page after the file that was handed in. Tell students who get a page with a name like paxos.ts to rename it to feedback.html, and open that.';
