@@ -66,7 +66,13 @@ export function matchRoster(
   const isList = ({ way }: EnrolledRow) =>
     resolve(workingDirectory(), joinWay(way)) === resolve(workingDirectory(), roster.file);
   const sources = new GroupSources(roster, index);
-  const works = all.filter((row) => !isList(row)).flatMap((row) => sources.splitByGroup(row));
+  const trials = all.filter(
+    ({ way }) => roster.testStudentId && uploadOn(way)?.id === roster.testStudentId,
+  );
+  for (const { way } of trials) leftOut.note(way, "it's from Canvas's test student");
+  const works = all
+    .filter((row) => !isList(row) && !trials.includes(row))
+    .flatMap((row) => sources.splitByGroup(row));
   const handIns = works.flatMap((row) => {
     const claims = sources.rivalClaims(row);
     if (claims.length === 0) return { row, owners: index.ownersOf(row) };

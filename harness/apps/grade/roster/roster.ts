@@ -22,6 +22,8 @@ export interface Roster {
   readonly teams?: { readonly file: string; readonly list: Roster };
   /** The ids of the students whose work an earlier run has graded. Whoever is missing in `students` has left the course. */
   readonly formerIds?: ReadonlySet<string>;
+  /** The id of the account behind Canvas's "Student View", which isn't among the `students`. */
+  readonly testStudentId?: string | undefined;
   /** The rows above the header, and those with sums. */
   readonly skipped: readonly SheetRow[];
 }
@@ -61,6 +63,7 @@ export function readRoster(file: string): Roster {
       "this row is Canvas's, whose list needs the columns Student, ID and Section",
     );
   const students = new Map<string, Student>();
+  let testStudentId: string | undefined;
   for (const row of rows) {
     const isPlain = titles.filter(Boolean).length < 2;
     if (isPlain && row.cells.filter(Boolean).length > 2)
@@ -70,6 +73,10 @@ export function readRoster(file: string): Roster {
     const student = isPlain ? plainStudent(row) : studentIn(row, titles, platform);
     // Below its header, Canvas has rows about the assignments.
     if (platform === 'Canvas' && (row === points || student.name === '')) continue;
+    if (platform === 'Canvas' && isTestStudent(student, titles)) {
+      testStudentId = student.id;
+      continue;
+    }
     if (student.name === '') throw wrong(row.line, 'it has no name');
     if (/^\d[.,]\d+E\+\d+$/i.test(student.id))
       throw wrong(
@@ -92,6 +99,7 @@ export function readRoster(file: string): Roster {
     titles,
     pointsPossible: points?.cells,
     students: [...students.values()],
+    testStudentId,
     skipped,
   };
 }
@@ -117,6 +125,11 @@ function headerAmong(rows: readonly SheetRow[]): SheetRow | undefined {
   return rows
     .filter(({ cells }) => cells.some((cell) => NAMING.has(roleOf(cell))))
     .toSorted((a, b) => known(b) - known(a))[0];
+}
+
+/** Canvas lists the account with which teachers try out their course. A person of that name would have a student number. */
+function isTestStudent({ name, cells }: Student, titles: readonly string[]): boolean {
+  return /^(Student, Test|Test Student)$/.test(name) && !cells[indexOfTitle(titles, 'SIS User ID')];
 }
 
 /** A word such as "Total", with nothing but numbers beside it. */
