@@ -2,6 +2,7 @@
 // that a student hands in can become a setting or a decision.
 import { existsSync, readFileSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
+import { removeFile } from '../../../base/platform/files.js';
 import { UserError } from '../../../base/user-error.js';
 import { savedText } from '../../../teaching/attempt/saved-text.ts';
 import {
@@ -10,6 +11,7 @@ import {
   workingDirectory,
 } from '../../../workspace/exercises/typed-path.ts';
 import { tryToGet } from '../../../workspace/system/try-to-get.ts';
+import { ZIP_NAMES } from '../feedback/return-address.ts';
 import type { GradeOptions, GradingJob } from '../job.ts';
 import { readRecord } from '../record/uploads.ts';
 import { ASSIGNMENT_ID, titleOfNewColumn } from '../reports/gradebook.ts';
@@ -73,6 +75,27 @@ export function openAssignment(typed: string): OpenAssignment {
     ...REMARKS,
   };
   return { paths, settings, table, otherTables, job };
+}
+
+/**
+ * Removes the files of an earlier run that would go to the platform. If this run fails or is killed, they would
+ * otherwise look current, although they lack the latest decisions.
+ *
+ * @throws UserError if one of them can't be removed
+ */
+export function removeEarlierUploads(typed: string): void {
+  const path = typedPath(typed, workingDirectory());
+  if (path === undefined || !exists(path)) return;
+  const { upload, grades, feedback } = pathsBeside(exists(typed) ? typed : path);
+  const zips = Object.values(ZIP_NAMES).map((name) => join(feedback, name));
+  const files = [upload, grades, ...zips].filter(exists);
+  for (const file of files) tryToGet(() => removeFile(resolve(workingDirectory(), file)));
+  const left = files.find(exists);
+  if (left)
+    throw new UserError(
+      `${left} is out of date, but can't be removed.`,
+      "close it in your spreadsheet, check that its folder isn't read-only, and run this again",
+    );
 }
 
 /** The columns in Canvas that the marks may go to. The whole title has to fit, since `Week 1` is also a part of `Week 10`. */

@@ -19,13 +19,20 @@ import { sourcesIn } from '../reports/write-grades.ts';
 import { describeRoster } from '../roster/roster.ts';
 import { REMARKS, runGradingJob } from '../run-job.ts';
 import { lineError } from '../sheet.ts';
-import { allowOptions, columnsFor, openAssignment, type OpenAssignment } from './folder.ts';
+import {
+  allowOptions,
+  columnsFor,
+  openAssignment,
+  type OpenAssignment,
+  removeEarlierUploads,
+} from './folder.ts';
 import { saveVerdicts, useSavedVerdicts } from './saved-verdicts.ts';
 import { takeOverStoredFiles } from './take-over/take-over.ts';
 import { updateMarksTable } from './update-table.ts';
 
 /** Returns whether every mark is settled. @throws UserError if one of the folder's files is wrong */
 export async function gradeAssignment(typed: string, given: GradeOptions): Promise<boolean> {
+  if (!given.part) removeEarlierUploads(typed);
   allowOptions(given, given.part ? ['part'] : ['overwrite', 'json', 'semicolons', 'showPrivate'], [
     typed,
   ]);

@@ -61,8 +61,8 @@ export function realPathOf(file: string): string {
 }
 
 /** Makes the output files, because nobody should wait ten minutes to hear that one can't be written. */
-export function reserveOutputs({ junit, csv, gradebook, feedback }: GradeOptions): void {
-  for (const file of [junit, csv, gradebook, feedback && join(feedback, CLASS_PAGE)])
+export function reserveOutputs({ junit, csv, feedback }: GradeOptions): void {
+  for (const file of [junit, csv, feedback && join(feedback, CLASS_PAGE)])
     if (file) save(resolve(workingDirectory(), file), '', 'a');
 }
 
