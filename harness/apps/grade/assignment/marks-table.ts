@@ -10,6 +10,8 @@ import { writeAtomically } from '../../../workspace/system/write-atomically.ts';
 import { realPathOf } from '../reports/outputs.ts';
 import { lineError, readSheet, type SheetRow } from '../sheet.ts';
 
+/** A table that lacks these gets them at its end, where they move no cell of a colleague's rows. */
+const SUMMARY_TITLES = ['sent late', 'final mark'] as const;
 export const MARKS_TITLES = [
   'person',
   'exercise',
@@ -22,6 +24,7 @@ export const MARKS_TITLES = [
   'candidates',
   'files',
   'key',
+  ...SUMMARY_TITLES,
 ] as const;
 export type MarksTitle = (typeof MARKS_TITLES)[number];
 
@@ -54,8 +57,9 @@ export function readMarksTable(file: string): MarksTable {
       'restore that file, or delete it to begin without any',
     );
   const titles = lowered(header);
+  const added = SUMMARY_TITLES.filter((title) => !titles.includes(title));
   for (const title of MARKS_TITLES)
-    if (titles.filter((each) => each === title).length !== 1)
+    if ([...titles, ...added].filter((each) => each === title).length !== 1)
       throw lineError(file, header.line, `exactly one column has to be called '${title}'`);
   const heading = all.filter(
     ({ line, cells }) => line < header.line && cells.filter(Boolean).length === 1,
@@ -63,7 +67,11 @@ export function readMarksTable(file: string): MarksTable {
   const rows = all
     .filter((row) => row !== header && !heading.includes(row))
     .map((row) => parseRow(row, titles, (why) => lineError(file, row.line, why)));
-  return { file, delimiter, head: [...heading, header].map(({ cells }) => cells), titles, rows };
+  // A note may stand beyond the last title.
+  const width = rows.reduce((most, { cells }) => Math.max(most, cells.length), titles.length);
+  const more = added.length > 0 ? [...Array<string>(width - titles.length).fill(''), ...added] : [];
+  const head = [...heading.map(({ cells }) => cells), [...header.cells, ...more]];
+  return { file, delimiter, head, titles: [...titles, ...more], rows };
 }
 
 /** Sorting a whole sheet may have moved the header below some rows. */
@@ -105,6 +113,10 @@ export function unsigned(cell: string): string {
   return cell.replace(/^[-−–] ?/, '');
 }
 
+function isSummary(title: string | undefined): boolean {
+  return SUMMARY_TITLES.some((each) => each === title);
+}
+
 function parseRow(
   row: SheetRow,
   titles: readonly string[],
@@ -113,7 +125,11 @@ function parseRow(
   const { cells } = row;
   const named = namedCells(cells, titles);
   // A colleague's rows may come with their header.
-  if (cells.join().toLowerCase() === titles.join())
+  if (
+    MARKS_TITLES.every(
+      (title) => named[title].toLowerCase() === title || (isSummary(title) && !named[title]),
+    )
+  )
     return { ...row, ...named, key: '', isFilled: false };
   // A key in its column shows that no cell has slipped. Without one, only the number of cells does.
   if (named.key === '' ? cells.length !== titles.length : !ROW_KEY.test(named.key))
@@ -125,7 +141,9 @@ function parseRow(
   const notes = [...cells.entries()].filter(
     ([at, cell]) => cell && !MARKS_TITLES.some((title) => title === titles[at]),
   );
-  for (const [at, cell] of notes)
+  // `grade` writes a final mark as '85 of 100', so a plain number there was typed by the lecturer.
+  const summary = [...cells.entries()].filter(([at]) => isSummary(titles[at]));
+  for (const [at, cell] of [...notes, ...summary])
     if (isNumber(cell))
       throw wrong(
         `the number ${cell} under '${titles[at] ?? ''}' wouldn't count, because only 'mark', 'penalty' and 'score' do`,

@@ -2,7 +2,9 @@
 // empty row, so that the lines which a message names stay where they are.
 import { numberOf } from '../../../workspace/exercises/catalog.ts';
 import type { ClassGrades } from '../grade-class.ts';
-import { isThere } from '../judging/grade-checkout.ts';
+import type { Checkout } from '../hand-ins/checkouts.ts';
+import { uploadOn } from '../hand-ins/platforms.ts';
+import { hasMark, isThere } from '../judging/grade-checkout.ts';
 import { testedPointsOf } from '../marks/scores.ts';
 import { copyFiles } from '../questions/copies-to-mend.ts';
 import type { QuestionRow } from '../questions/question-rows.ts';
@@ -71,9 +73,8 @@ export function updateMarksTable(
       isOwnerRow(row) && (graded.found.asked.has(key) || graded.comparison.accepted.includes(key));
     const hasLeft = !isOwnerRow(row) && !versions.some(({ workKey }) => key.startsWith(workKey));
     if (row.isFilled && !isAnswered) outdated.push(row.line);
-    return [
-      withCells({ key, question: isAnswered ? '' : hasLeft ? HAS_LEFT : NO_LONGER_COUNTS }, cells),
-    ];
+    const question = isAnswered ? '' : hasLeft ? HAS_LEFT : NO_LONGER_COUNTS;
+    return [withCells({ key, question, 'final mark': '' }, cells)];
   });
   writeMarksTable(table, [...kept, ...[...added].map((own) => withCells(own))], delimiter);
   const shown = [...rows, ...current.values()].flatMap(({ key }) => {
@@ -94,6 +95,13 @@ export function updateMarksTable(
 const HAS_LEFT =
   "This student or exercise isn't in the assignment any more, so the row no longer counts.";
 
+/** Canvas says of each file whether it was late, and a class list only of each student. */
+function isSentLate({ filesFor, isLate = false }: Checkout, exercise: string): boolean {
+  const way = filesFor?.(exercise).countedWay;
+  const upload = way && uploadOn(way);
+  return upload?.platform === 'Canvas' ? upload.isLate : isLate;
+}
+
 function nameLines(lines: readonly number[], file: string): string {
   return `${lines.length === 1 ? 'line' : 'lines'} ${lines.join(', ')} of ${file}`;
 }
@@ -102,7 +110,7 @@ function nameLines(lines: readonly number[], file: string): string {
 function currentRows(
   file: string,
   versions: readonly CurrentVersion[],
-  { grades, rows: open }: ClassGrades,
+  { grades, checkouts, rows: open }: ClassGrades,
 ): ReadonlyMap<string, OwnCells> {
   const offerOf = (question: QuestionRow | undefined) => ({
     candidates: question?.candidates.join(BETWEEN_CANDIDATES) ?? '',
@@ -114,6 +122,8 @@ function currentRows(
     const texts = questions
       .filter(({ exercise: id = exercise.id, heading }) => id === exercise.id && !heading)
       .map(({ text }) => text);
+    const handIn = checkouts.find((each) => each.checkout === checkout);
+    const final = exercises.some(hasMark) ? `${grade.points} of ${grade.of}` : '';
     return {
       person: name,
       exercise: numberOf(exercise),
@@ -121,6 +131,8 @@ function currentRows(
       question: [...new Set(texts)].join(' ').replaceAll(/\s+/g, ' '),
       ...offerOf(open.find((question) => question.key === filesKey)),
       key,
+      'sent late': handIn && isThere(grade) && isSentLate(handIn, exercise.id) ? 'late' : '',
+      'final mark': questions.length > 0 ? 'withheld' : final,
     };
   });
   const ofOwners = open
