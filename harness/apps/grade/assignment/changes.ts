@@ -126,15 +126,10 @@ function compare(folder: ComparedFolder, { answers }: Decisions, judged: JudgedC
       return checkout === undefined ? [] : { checkout, id: work.id };
     }),
     questions: open.map(({ key, heading, text, candidate }) => ({
-      question: { text, heading, isAboutDecisions: true },
-      row: {
-        key,
-        people: [heading],
-        exercise: '',
-        question: text,
-        candidates: [candidate],
-        files: [],
-      },
+      key,
+      heading,
+      text,
+      candidate,
       withholds: areRulesOpen && key === aboutRules.key ? everybodyWithMark(judged) : [],
     })),
     accepted,

@@ -176,6 +176,7 @@ function correctionOf(version: DecidedVersion, group: readonly DecidedVersion[])
     checkout: person.checkout,
     id: exercise.id,
     points: typeof mark === 'number' ? mark : isZero ? 0 : undefined,
+    isConfirmed: mark === 'A',
     penalty: cellOf(version, 'penalty'),
     score: cellOf(version, 'score'),
     comment: [...new Set(entries.flatMap(({ row }) => row.comment || []))].join(' ') || undefined,

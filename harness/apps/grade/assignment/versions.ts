@@ -35,7 +35,7 @@ export function listCurrentVersions({
   );
 }
 
-/** Whether a row asks whose a hand-in is, or about a change since the last run. */
+/** Whether a row asks whose a hand-in is, or anything else that isn't about one version of a student's exercise. */
 export function isOwnerRow({ key }: MarksRow): boolean {
   return key !== '' && !key.includes('-');
 }

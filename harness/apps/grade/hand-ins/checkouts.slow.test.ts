@@ -183,6 +183,7 @@ describe('one person is one row', () => {
         'submissions (1).zip': zip({ 'leeada_LATE_101_10002_lamport-clock-1.ts': 'second' }),
       }),
     ).toEqual({
+      isIncomplete: true,
       'leeada (101)': 'a+second',
       'leeada (202)': 'b',
       anon_a1B2c: 'c',

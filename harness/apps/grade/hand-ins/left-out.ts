@@ -35,7 +35,7 @@ export interface GradingQuestion {
   readonly onlyIf?: 'higher' | 'different' | undefined;
   /** Whether it only asks which of the student's files counts. Full marks then leave nothing to ask. */
   readonly isAboutFiles?: true | undefined;
-  /** Whether it asks whose a hand-in is. */
+  /** Whether it asks whose a hand-in is, or whether a late one counts. Such a question has a row of its own. */
   readonly isOfOwner?: true;
   /** Whether it's about a quiz's score, which neither a correction nor the choice of a file settles. */
   readonly isAboutQuiz?: true;
@@ -104,7 +104,7 @@ export class LeftOut {
     counted: Way,
     file: OtherFile,
     { id }: Exercise,
-    onlyIf: GradingQuestion['onlyIf'],
+    kind: Pick<GradingQuestion, 'onlyIf' | 'isAboutFiles'>,
   ): void {
     const text = `Which counts, ${joinWay(counted)} or ${joinWay(file.way)}?`;
     this.questions.push({
@@ -112,8 +112,7 @@ export class LeftOut {
       ways: [counted, file.way],
       exercise: id,
       file,
-      onlyIf,
-      isAboutFiles: true,
+      ...kind,
     });
   }
 

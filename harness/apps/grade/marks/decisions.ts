@@ -3,11 +3,9 @@
 import type { Exercise } from '../../../workspace/exercises/catalog.ts';
 import { guaranteeTable } from '../../../workspace/exercises/guarantee-table.ts';
 import type { Checkout } from '../hand-ins/checkouts.ts';
-import type { GradingQuestion } from '../hand-ins/left-out.ts';
 import type { Graded, ScoreScale } from '../judging/grade-checkout.ts';
 import type { ChosenCandidates, QuestionSubject } from '../questions/answers.ts';
 import type { AnswerKeys } from '../questions/choices.ts';
-import type { QuestionRow } from '../questions/question-rows.ts';
 import type { LastRun } from '../record/last-run.ts';
 import type { NamedPerson } from '../roster/typed-names.ts';
 
@@ -25,6 +23,7 @@ export interface JudgedClass {
   readonly grades: readonly Graded[];
   /** The files that were judged. */
   readonly checkouts: readonly Checkout[];
+  readonly corrections: readonly Correction[];
   readonly cap: number | undefined;
 }
 
@@ -33,16 +32,23 @@ export interface Comparison {
   readonly doubts: readonly DoubtedDecision[];
   /** The work that has gone, and that one question covers for everybody. Earlier decisions about it raise no other. */
   readonly givenUp: readonly Omit<DoubtedDecision, 'text'>[];
-  /** The open questions that have a row of their own, each with the checkouts whose marks wait for it. */
-  readonly questions: readonly {
-    readonly question: GradingQuestion;
-    readonly row: QuestionRow;
-    readonly withholds: readonly string[];
-  }[];
+  /** The open questions that have a row of their own. */
+  readonly questions: readonly ClassQuestion[];
   /** The keys of such rows that have their answer. */
   readonly accepted: readonly string[];
   /** What the next run compares with. Undefined while one of `questions` is open. */
   readonly lastRun?: LastRun | undefined;
+}
+
+/** A question that isn't about one student's exercise. Its only answer is A. */
+export interface ClassQuestion {
+  readonly key: string;
+  /** What stands in the place of a student's name, such as `Everybody`. */
+  readonly heading: string;
+  readonly text: string;
+  readonly candidate: string;
+  /** The checkouts whose marks wait for the answer. */
+  readonly withholds: readonly string[];
 }
 
 /** Who and what is graded. */
@@ -70,6 +76,8 @@ export interface Correction {
   readonly id: string;
   /** Undefined leaves the mark as it is. */
   readonly points: number | undefined;
+  /** Whether the instructor has answered A, and so takes what the tests give. */
+  readonly isConfirmed?: boolean;
   /** The points that come off in the end. */
   readonly penalty?: number | undefined;
   readonly comment: string | undefined;

@@ -10,6 +10,7 @@ import {
   type Graded,
   isThere,
 } from '../judging/grade-checkout.ts';
+import type { ClassQuestion } from '../marks/decisions.ts';
 import { type ChosenCandidate, type ChosenCandidates, letterAt } from './answers.ts';
 import {
   type AnswerKeys,
@@ -35,7 +36,7 @@ export interface QuestionRow {
   readonly key: string;
   /** A group's members share a row. */
   readonly people: readonly string[];
-  /** Empty if the question is whose hand-in this is. */
+  /** Empty if the question has a row of its own, such as whose hand-in this is. */
   readonly exercise: string;
   readonly question: string;
   /** A line for each, which begins with its letter if it can be chosen. */
@@ -123,9 +124,14 @@ function obviousAnswer({ choice, questions, grades }: OpenChoice): ChosenCandida
 export function questionRows(
   ownerQuestions: readonly OwnerQuestion[],
   choices: readonly OpenChoice[],
+  classQuestions: readonly ClassQuestion[],
 ): readonly QuestionRow[] {
   const owners = ownerQuestions.filter(({ isOpen }) => isOpen);
-  const rows = [...owners.map(ownerRow), ...choices.map(choiceRow)];
+  const rows = [
+    ...owners.map(ownerRow),
+    ...choices.map(choiceRow),
+    ...classQuestions.map(classRow),
+  ];
   return [...groupedBy(rows, ({ key }) => key).values()].map((same) => ({
     ...(same[0] as QuestionRow),
     people: same.flatMap(({ people }) => people),
@@ -147,6 +153,17 @@ function gradeIn({ exercises }: Graded, { id }: Pick<Exercise, 'id'>): ExerciseG
 function ownerRow({ key, path, text, candidates }: OwnerQuestion): QuestionRow {
   const lines = candidates.map((each, nth) => `${letterAt(nth)}: ${each}`);
   return { key, people: [path], exercise: '', question: text, candidates: lines, files: [] };
+}
+
+function classRow({ key, heading, text, candidate }: ClassQuestion): QuestionRow {
+  return {
+    key,
+    people: [heading],
+    exercise: '',
+    question: text,
+    candidates: [candidate],
+    files: [],
+  };
 }
 
 function choiceRow({ person, choice, questions, grades }: OpenChoice): QuestionRow {

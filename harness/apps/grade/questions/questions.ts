@@ -69,7 +69,8 @@ export function questionList(
   );
   const items = [...groupedBy(asked, ({ text }) => text)].map(([text, owners]) => {
     const names = [...new Set(owners.map(({ name }) => name))].join('; ');
-    return ` ${visible(names)}\n   ${visible(text)}\n`;
+    const lines = owners[0]?.heading ? paragraph(visible(text), 76, '   ') : `   ${visible(text)}`;
+    return ` ${visible(names)}\n${lines}\n`;
   });
   if (items.length === 0) return '';
   const aboutOthers =

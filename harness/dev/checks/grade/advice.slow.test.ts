@@ -62,29 +62,3 @@ test.each([
   fill('Ada', { mark: '' });
   expect((await grade()).match(/the correction \(90\) no longer counts/g)).toHaveLength(1);
 });
-
-test("Canvas's setting is named if an imported mark would reach a member who should have another", async () => {
-  course.write('week/groups.csv', '101,Red\n102,Red');
-  handIn('Ada');
-  expect(await grade()).not.toContain('Individually');
-  fill('Ada', { mark: 70 });
-  fill('Bob', { mark: 40 });
-  expect(await grade()).toMatch(/differ within Red.*Individually/);
-  exportList('70', '40');
-  expect(await grade()).not.toContain('Individually');
-  // Only Ada has a row, but Canvas would replace Bob's mark too.
-  fill('Bob', { mark: 70 });
-  exportList('', '0');
-  expect(await grade()).toContain('Individually');
-});
-
-test("a penalty for late work gets a warning of Moodle's own", async () => {
-  course.write('week/list.csv', [
-    ['Identifier', 'Full name', 'Status', 'Grade', 'Maximum Grade', 'Last modified (grade)'],
-    ['Participant 1', 'Ada', 'Submitted for grading - 2 hours late', '', 100, '-'],
-  ]);
-  handIn('Ada_1_assignsubmission_file');
-  expect(await grade()).not.toContain('late policy');
-  fill('Ada', { penalty: 10 });
-  expect(await grade()).toContain('If Moodle has a late policy');
-});

@@ -40,7 +40,7 @@ export class ChangingCourseDesk {
     this.#remove('hand-ins');
     for (const attempt of this.#course.paperwork.handIns) this.#writeAttempt(attempt);
     const overwrite = appellant ? ['--overwrite', this.#idOf(appellant)] : [];
-    const { exitCode, said } = await this.#folder.grade('assignment.txt', ...overwrite);
+    const { exitCode, said } = await this.#folder.gradeIndividually('assignment.txt', ...overwrite);
     const [head = [], ...rows] = exitCode === 2 ? [] : this.#folder.read('results/upload.csv');
     const upload = rows.slice(isMoodle ? 0 : 1).map((row) => ({
       student: row[isMoodle ? 1 : 0] as Classmate,

@@ -48,6 +48,14 @@ export class CourseFolder {
     this.write(file, [titles, ...rows]);
   }
 
+  /** Grades an assignment as a lecturer whose Canvas gives each member of a group their own mark, and who says so when asked. */
+  async gradeIndividually(file: string, ...options: readonly string[]) {
+    const run = await this.grade(file, ...options);
+    if (!run.said.includes('Each Student Individually')) return run;
+    this.fill(file.replace('assignment.txt', 'marks.csv'), 'Group marks', { mark: 'A' });
+    return this.grade(file, ...options);
+  }
+
   async grade(...args: readonly string[]): Promise<{ exitCode: unknown; said: string }> {
     gradingTerminal.env['INIT_CWD'] = this.home;
     printed = '';
