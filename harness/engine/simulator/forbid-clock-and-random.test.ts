@@ -75,6 +75,7 @@ const REFUSED: readonly [called: string, act: () => unknown, instead: string][] 
   ['Date.now()', () => Date.now(), 'Use this.now()'],
   ['new Date()', () => new Date(), 'Use this.now()'],
   ['Date()', () => Date(), 'Use this.now()'],
+  ['Intl.DateTimeFormat().format()', () => Intl.DateTimeFormat().format(), 'Use this.now()'],
   ['performance.now()', () => performance.now(), 'Use this.now()'],
   ['process.hrtime()', () => process.hrtime(), 'Use this.now()'],
   ['process.hrtime.bigint()', () => process.hrtime.bigint(), 'Use this.now()'],

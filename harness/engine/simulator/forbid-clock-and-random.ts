@@ -2,6 +2,7 @@
 // that they throw while code under test is running, with advice on what to use instead. For all other callers, they
 // work as usual.
 import { disguiseAs, replaceClass } from './disguise.ts';
+import { interceptDateReaders } from './date-readers.ts';
 import { allowsRich } from './plain-data.ts';
 import { RuleBroken } from './rule-broken.ts';
 import { culprit, inHandler, isInHandlerOrCheck, publishGuard, running } from './running.ts';
@@ -19,6 +20,10 @@ function guardGlobals(): void {
       if (isInHandlerOrCheck()) throw refusal('Date()', USE_NOW);
       return Reflect.apply(target, self, args);
     },
+  });
+  interceptDateReaders((called) => {
+    if (isInHandlerOrCheck()) throw refusal(called, USE_NOW);
+    return undefined;
   });
   refuse(Math, 'random', 'Math.random()', USE_RANDOM);
   refuse(performance, 'now', 'performance.now()', USE_NOW);

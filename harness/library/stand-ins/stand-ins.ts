@@ -2,6 +2,7 @@
 // use the simulation's virtual time and seed. The replacements are installed for good when this file is imported, but
 // each only takes effect while a simulated process runs in `fuzz`. All other callers get the real function.
 import { AsyncLocalStorage, AsyncResource } from 'node:async_hooks';
+import nodeBuffer from 'node:buffer';
 import nodeCrypto from 'node:crypto';
 import fs from 'node:fs';
 import { syncBuiltinESMExports } from 'node:module';
@@ -11,6 +12,7 @@ import timers from 'node:timers';
 import promises from 'node:timers/promises';
 import { runInThisContext } from 'node:vm';
 import { refuse } from '../../engine/system/system.ts';
+import { interceptDateReaders } from '../../engine/simulator/date-readers.ts';
 import { disguiseAs, replaceClass, setMethod } from '../../engine/simulator/disguise.ts';
 import { RealDate } from '../../engine/simulator/forbid-clock-and-random.ts';
 import type { Machine } from '../../engine/simulator/machine.ts';
@@ -105,6 +107,21 @@ function hrtime([seconds, ns] = [0, 0]): [number, number] {
   return [Math.floor(passedNs / 1e9), passedNs % 1e9];
 }
 
+const { mark: realMark, measure: realMeasure } = performance;
+
+function mark(name: string, options?: { startTime?: number }): unknown {
+  const startTime = options?.startTime ?? monotonicMs();
+  return realMark.call(performance, name, { ...options, startTime });
+}
+
+/** A measurement ends now, unless it's told its end or its duration. */
+function measure(name: string, start?: string | object, endMark?: string): unknown {
+  const options = Object(typeof start === 'string' ? { start } : start);
+  const hasEnd = (endMark ?? options.end ?? options.duration) !== undefined;
+  const rest = hasEnd ? [start, endMark] : [{ ...options, end: monotonicMs() }];
+  return Reflect.apply(realMeasure, performance, [name, ...rest]);
+}
+
 /** Fills a buffer with the process's seeded random bytes. `offset` and `size` count elements. */
 function fillRandomly<T extends ArrayBufferView | ArrayBuffer>(
   target: T,
@@ -172,10 +189,12 @@ replace(promises.scheduler, {
 });
 replace(AbortSignal, { timeout: timeoutSignal });
 replace(Date, { now }, hasVirtualDate);
+interceptDateReaders(() => (hasVirtualDate() ? now() : undefined));
 replace(performance, { now: monotonicMs });
+replace(Object.getPrototypeOf(performance) as object, { mark, measure });
 replace(process.hrtime, { bigint: () => BigInt(Math.round(monotonicMs() * 1e6)) });
 replace(process, { hrtime, nextTick, uptime: () => monotonicMs() / 1e3 });
-replace(os, { hostname: () => host().id });
+replace(os, { hostname: () => host().id, uptime: () => monotonicMs() / 1e3 });
 replace(Math, { random: () => host().random() });
 replace(Object.getPrototypeOf(crypto) as object, {
   getRandomValues: (array) => fillRandomly(array),
@@ -205,6 +224,15 @@ for (const [name, codecs] of Object.entries(CODECS)) {
   });
   Reflect.set(webStreams, name, Reflect.get(globalThis, name));
 }
+replaceClass<typeof File>(globalThis, 'File', {
+  construct(real, args, target) {
+    const [parts, name, options] = args;
+    const isUndated = hasVirtualDate() && args.length >= 2 && options?.lastModified === undefined;
+    const dated = isUndated ? [parts, name, { ...options, lastModified: now() }] : args;
+    return Reflect.construct(real, dated, target);
+  },
+});
+Reflect.set(nodeBuffer, 'File', File);
 syncBuiltinESMExports();
 
 replaceClass<DateConstructor>(globalThis, 'Date', {
