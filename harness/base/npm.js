@@ -22,8 +22,6 @@ export function npm(folder, args, next, refused) {
   const env = { ...process.env };
   // yarn hands its own registry down as if it were the user's choice.
   if (env['npm_config_registry']?.includes('yarnpkg.com')) delete env['npm_config_registry'];
-  // Otherwise pack.js would take this install for pnpm's own.
-  delete env['npm_config_user_agent'];
   const { status, signal, stderr, error } = spawnSync(program, [...first, ...args, ...OPTIONS], {
     cwd: folder,
     env,

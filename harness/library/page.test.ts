@@ -45,9 +45,9 @@ test('the examples in TypeScript print what the page shows', async () => {
   expectShown('docs/library/README.md', 'expired-lock', await outputOf(files[3]!));
 });
 
-test('the command installs this version', () => {
-  const { name, version } = JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8'));
-  expect(blocks('sh')[0]).toContain(`${name}-${version}.tgz`);
+test('the commands install this version', () => {
+  const { version } = JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8'));
+  for (const commands of blocks('sh')) expect(commands).toContain(`kata-library-${version}.tgz`);
 });
 
 test('their types are right', () => {

@@ -156,7 +156,10 @@ function unpackBundle(/** @type {string} */ source, /** @type {string} */ folder
   );
   const bundle = join(folder, 'node_modules', 'kata', BUNDLE);
   if (existsSync(bundle)) return bundle;
-  throw new UserError(`${source} isn't a packed kata.`, NAME_IT);
+  throw new UserError(
+    `${source} isn't a packed kata, or npm's option ignore-scripts has left the kata's history out of it.`,
+    `npm pack --ignore-scripts=false in a kata, or ${NAME_IT}`,
+  );
 }
 
 /** The newest version that was ever fetched. */

@@ -1,9 +1,9 @@
-// Builds the library that other projects install (`fuzz`, `modelCheck` and so on) into `.kata/library/`. That happens
-// for `npm pack`, and when a project installs the kata from git: see updater/pack.js.
+// Builds the library that other projects install (`fuzz`, `modelCheck` and so on), and packs it for pack-library.js.
 import { spawnSync } from 'node:child_process';
-import { readFileSync, writeFileSync } from 'node:fs';
+import { readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { build, type Plugin } from 'rolldown';
+import { create } from 'tar';
 import { TRACE_SCRIPT } from '../../apps/trace/trace-page.ts';
 import { VIEWER, VIEWER_STYLE } from '../../library/picture.ts';
 import { copy, remove } from '../../base/platform/files.js';
@@ -12,15 +12,34 @@ import { bundleScript } from '../../workspace/build/page-script.ts';
 import { styleWithoutFont } from '../../workspace/build/page-style.ts';
 import { ROOT, STATE_DIR } from '../../workspace/system/paths.js';
 
-/** Builds what `exports` in package.json names: one file that needs no other package, its types, the viewer, and the programs of `postgres()` and `redis()`. */
-export async function buildLibrary(): Promise<void> {
-  remove(OUT);
-  await buildScripts(OUT);
+/**
+ * Writes the library's tarball into a folder, and returns its name. People commit it to their own projects, so it has
+ * only the library and its manual, and none of the kata's exercises, solutions or commits.
+ */
+export async function packLibrary(folder: string): Promise<string> {
+  remove(PACKAGE);
+  await buildScripts(PACKAGE);
   writeTypes();
+  for (const path of DOCUMENTS) copy(join(ROOT, path), join(PACKAGE, path));
+  const tarball = `kata-library-${KATA.version}.tgz`;
+  // A project's lockfile has the tarball's checksum, so the same files have to give the same bytes at any time.
+  const options = { gzip: true, portable: true, mtime: new Date(0), prefix: 'package' };
+  await create({ ...options, cwd: PACKAGE, file: join(folder, tarball) }, filesIn(PACKAGE));
+  return tarball;
 }
 
-/** Writes all of the library but its types into a folder. */
-export async function buildScripts(folder: string): Promise<void> {
+function filesIn(folder: string): string[] {
+  return readdirSync(folder, { recursive: true, encoding: 'utf8' })
+    .filter((path) => statSync(join(folder, path)).isFile())
+    .toSorted();
+}
+
+/**
+ * Writes all of the library's code into a package's folder: its package.json, one file that needs no other package, the
+ * viewer, and the programs of `postgres()` and `redis()`.
+ */
+export async function buildScripts(root: string): Promise<void> {
+  const folder = join(root, CODE);
   const { output } = await bundle(folder, 'index', 'library/index.ts');
   for (const server of ['postgres', 'redis'])
     for (const name of ['keeper', 'thread'])
@@ -28,6 +47,10 @@ export async function buildScripts(folder: string): Promise<void> {
   writeFileSync(join(folder, 'LICENSES.txt'), licencesOf(output[0].moduleIds));
   writeFileSync(join(folder, VIEWER), await bundleScript(TRACE_SCRIPT));
   writeFileSync(join(folder, VIEWER_STYLE), styleWithoutFont());
+  const { name, version, license, type, engines } = KATA;
+  const exports = { types: `./${CODE}/types/library/index.d.ts`, default: `./${CODE}/index.js` };
+  const manifest = { name, version, private: true, license, type, engines, exports };
+  writeFileSync(join(root, 'package.json'), JSON.stringify(manifest, undefined, 2));
 }
 
 function bundle(folder: string, name: string, entry: string) {
@@ -54,7 +77,8 @@ const requirePatchedModules: Plugin = {
       ? `module.exports = require('${id.slice(1, -'.cjs'.length)}');`
       : undefined,
 };
-const PATCHED_MODULE = /^node:(child_process|crypto|dns|fs|os|timers|timers\/promises|tls|v8)$/;
+const PATCHED_MODULE =
+  /^node:(buffer|child_process|crypto|dns|fs|os|timers|timers\/promises|tls|v8)$/;
 
 /** The licence of each package that one of these files belongs to. */
 function licencesOf(files: readonly string[]): string {
@@ -110,9 +134,15 @@ function writeTypes(): void {
   for (const path of [all, config]) remove(path);
 }
 
+const KATA = JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8'));
+/** The licence, the library's manual, and the page that it links to. */
+const DOCUMENTS = ['LICENSE', 'docs/library', 'docs/figures.md'];
 /**
- * The output lies two folders below the package's root, just as stack.ts lies two below `harness/`. stack.ts relies on
+ * The code lies two folders below the package's root, just as stack.ts lies two below `harness/`. stack.ts relies on
  * that to recognise the library's own lines in a stack trace.
  */
-const OUT = join(STATE_DIR, 'library');
+const CODE = '.kata/library';
+/** Where the package's files are put together. */
+const PACKAGE = join(STATE_DIR, 'package');
+const OUT = join(PACKAGE, CODE);
 const IMPORT = /(?:from |import[ (])['"](\.[^'"]*)\.[jt]s['"]/g;

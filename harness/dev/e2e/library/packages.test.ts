@@ -285,7 +285,7 @@ test.runIf(findPrograms()).each([{}, { prepare: false }, { ssl: 'require' }])(
 );
 
 describe('the manual', () => {
-  const [, billing = '', shop = '', example = ''] = blocksOf('docs/library/README.md');
+  const [, , billing = '', shop = '', example = ''] = blocksOf('docs/library/README.md');
 
   test('shows what its first example prints, before and after the fix', () => {
     project.write({ 'billing.js': billing, 'shop.js': shop, 'billing.test.js': example });

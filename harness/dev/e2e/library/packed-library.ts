@@ -2,7 +2,6 @@ import { execSync } from 'node:child_process';
 import { existsSync, mkdtempSync, readFileSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { copy } from '../../../base/platform/files.js';
 import { realPath } from '../../../base/platform/real-path.js';
 import { ROOT } from '../../../workspace/system/paths.js';
 import { buildScripts } from '../../package/library.ts';
@@ -11,14 +10,22 @@ import { Folder } from '../setup/small-kata.ts';
 
 export const NAME = 'patterns-of-distributed-systems-kata';
 
-/** For tests: a project outside the checkout that has installed the packed kata. */
-export async function projectWithLibrary(): Promise<Folder> {
-  const project = emptyProject();
-  const checkout = copyCheckout({ git: true });
-  const kata = new Folder(checkout.root);
-  project.write({ 'kata.tgz': kata.read(kata.run('npm', ['pack', '--silent'])) });
+/**
+ * For tests: a project outside the checkout, in which the first commands of the manual have installed the library. They
+ * run with npm's option `ignore-scripts`. `files` are the project's own.
+ */
+export async function projectWithLibrary(files: Record<string, string>): Promise<Folder> {
+  const project = emptyProject().write(files);
+  const checkout = copyCheckout();
+  const env = { npm_config_ignore_scripts: 'true', npm_config_cache: 'cache' };
+  const [commands = ''] = blocksOf('docs/library/README.md');
+  for (const line of commands.split('\n')) {
+    const [program = '', ...args] = line
+      .split(' ')
+      .map((word) => word.replace('../kata', () => checkout.root));
+    project.run(program, args, env);
+  }
   await checkout.remove();
-  project.run('npm', ['install', '--save-dev', './kata.tgz', '--cache=cache']);
   return project;
 }
 
@@ -32,13 +39,12 @@ export async function projectWithScripts(...packages: readonly string[]): Promis
     cwd: project.root,
   });
   const installed = join(project.root, 'node_modules', NAME);
-  copy(join(ROOT, 'package.json'), join(installed, 'package.json'));
   // The kata's own copies save an installation.
   for (const name of ['vitest', 'vite']) {
     const link = join(project.root, 'node_modules', name);
     if (!existsSync(link)) symlinkSync(join(ROOT, 'node_modules', name), link, 'junction');
   }
-  await buildScripts(join(installed, '.kata/library'));
+  await buildScripts(installed);
   return project;
 }
 
@@ -73,7 +79,8 @@ export function testedPackages(): ReadonlyMap<string, readonly string[]> {
   );
 }
 
-function emptyProject(): Folder {
+/** For tests: a project without any packages. */
+export function emptyProject(): Folder {
   const project = new Folder(realPath(mkdtempSync(join(tmpdir(), 'my project '))));
   return project.write({ 'package.json': '{ "type": "module" }' });
 }

@@ -69,7 +69,7 @@ describe('the barrier under Jest', () => {
 });
 
 test("the manual's command lets Jest find the first example's counterexample", () => {
-  const [, billing = '', shop = '', example = '', failure = ''] =
+  const [, , billing = '', shop = '', example = '', failure = ''] =
     blocksOf('docs/library/README.md');
   const [command = ''] = /^node .*jest.*$/m.exec(pageOf('reference.md')) ?? [];
   const underJest = example
