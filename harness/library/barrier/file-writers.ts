@@ -1,7 +1,7 @@
 // Keeps a simulated process from changing real files, as a side effect of importing this file. These are the ways in
 // which the built-in modules of Node 26 can change a file or a database:
 //
-//   node:fs, synchronous                           refused, except on scratch files, to append, and to make a folder
+//   node:fs, synchronous                           refused, except on scratch files, to append to a log, and to make a folder
 //   node:fs, with a callback, promise or stream    refused, because no seed controls when it ends, except on a log's stream
 //   ZipFile, Utf8Stream, node:vfs, repl's history  these write with node:fs
 //   heap snapshots, reports and localStorage       refused, except on scratch files
@@ -18,7 +18,6 @@ import { running } from '../../engine/simulator/running.ts';
 import { captureCallSite, makeDataRefusal, makeRefusal } from '../outside.ts';
 // The guards have to come before the stand-ins that read files, so they're installed after them.
 import '../stand-ins/stand-ins.ts';
-import { warnings } from '../warnings.ts';
 import { checkBefore, intercept } from './intercept.ts';
 import { absolutePathOf, isScratchFile } from './scratch-files.ts';
 
@@ -117,14 +116,13 @@ function refuseWaiting(name: string, changes: readonly FileChange[], remedy?: st
   );
 }
 
-/** Appending destroys nothing, so it's allowed. But the file may hold records, which simulated ones would spoil. */
-function warnUnlessLog({ file }: FileChange): void {
+/** Appending destroys nothing, but a file that isn't a log may hold records, which simulated ones would spoil. */
+function refuseUnlessLog(name: string, { file }: FileChange): void {
   const path = pathOf(file);
   if (path === undefined || NAMED_LIKE_LOG.test(path) || isOutput(file) || isScratchFile(path))
     return;
-  warnings.add(
-    `Warning: a process has appended to the real file ${path}. If that's a log, end its name with .log. Otherwise, remove the simulated records from it. ${USE_SCRATCH}.`,
-  );
+  const remedy = `${USE_SCRATCH}. If the file is a log, end its name with .log`;
+  throw makeDataRefusal(`the real file ${path}`, name, remedy);
 }
 
 const NAMED_LIKE_LOG = /\blogs?\b[/\\]?[^/\\]*$/i;
@@ -157,7 +155,7 @@ for (const [name, findChanges] of Object.entries(FILE_WRITERS)) {
   checkInProcess(fs, `${name}Sync`, (args) => {
     const changes = findChanges(...args);
     refuseHarm(`${name}Sync`, changes);
-    if (name !== 'mkdir') changes.forEach(warnUnlessLog);
+    if (name !== 'mkdir') for (const each of changes) refuseUnlessLog(`${name}Sync`, each);
   });
   for (const owner of [fs, fs.promises])
     checkInProcess(owner, name, (args) => refuseWaiting(name, findChanges(...args)));

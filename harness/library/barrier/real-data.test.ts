@@ -15,7 +15,7 @@ import { modelCheck } from '../index.ts';
 import { runInProcess, systemWith } from '../in-process.ts';
 import { FILE_WRITERS } from './file-writers.ts';
 
-const log = vi.spyOn(console, 'log').mockImplementation(() => {});
+vi.spyOn(console, 'log').mockImplementation(() => {});
 
 /** A folder in the project, a file in it, a name in it that's still free, and a folder outside the project. */
 let folder: string, real: string, unused: string, scratch: string;
@@ -119,6 +119,8 @@ test('modelCheck changes no real file either', async () => {
 });
 
 test('a process may append to a log', async () => {
+  fs.renameSync(real, `${real}.log`);
+  real += '.log';
   const fd = openReal('a');
   const result = await failureInProcess(() => {
     fs.mkdirSync(folder, { recursive: true });
@@ -130,12 +132,10 @@ test('a process may append to a log', async () => {
   expect([result, fs.readFileSync(real, 'utf8')]).toEqual(['passed', 'tea 1 2 3']);
 });
 
-test.for([
-  ['orders.jsonl', true],
-  ['app.log', false],
-] as const)('appending to %s gets a warning: %s', async ([name, isWarned]) => {
-  await failureInProcess(() => fs.appendFileSync(join(folder, name), 'x'));
-  expect(log.mock.lastCall?.[0].includes(name)).toBe(isWarned);
+test('a process may not append to any other file', async () => {
+  const fd = openReal('a');
+  await expectRefusal('appendFileSync', () => fs.appendFileSync(real, 'x'));
+  await expectRefusal('writeSync', () => fs.writeSync(fd, 'x'));
 });
 
 test.for(['write', 'end'] as const)(
