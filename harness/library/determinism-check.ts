@@ -1,6 +1,6 @@
 // Checks that the runs of `fuzz` are deterministic. A few passing runs are kept as samples and played again, and the
-// fingerprints of both executions are compared (see fingerprint.ts). A mere difference gets a warning. The test only
-// fails if a repeated run has another result, or if a process has stopped doing its work.
+// fingerprints of both executions are compared (see fingerprint.ts). A difference in behaviour fails the test,
+// whereas an id that's new each time only gets a warning.
 import type { RunFailure } from '../engine/checks/failure.ts';
 import { refuse } from '../engine/system/system.ts';
 import type { Simulation } from '../engine/simulator/simulation.ts';
@@ -69,14 +69,15 @@ export class DeterminismCheck {
   }
 
   /**
-   * Adds any difference to the report of a pass. It's no failure, because a harmless memoized token looks like a cache
+   * Called when all runs have passed.
+   * @throws RuleBroken if a repeat went differently. That may be harmless, but a memoized token looks just like a cache
    * that hides a bug.
    */
-  warnOfDifference(): void {
+  refuseDifference(): void {
     const difference = this.#difference;
     if (difference?.isOnlyFreshId)
       warnings.add([NEW_VALUE, ...formatDifference(difference)].join('\n'));
-    else if (difference) warnings.add(this.#explain(DIFFERED, difference));
+    else if (difference) refuse(this.#explain(DIFFERED, difference));
   }
 
   /**
@@ -197,8 +198,7 @@ const CONTEXT_LETTERS = 75;
 const MAX_CANDIDATES = 50;
 /** Samples are limited because each is repeated once at first, and again every few hundred runs. */
 const MAX_SAMPLES = 8;
-const DIFFERED =
-  'Warning: this pass may hide a bug, because a run went differently when we repeated it.';
+const DIFFERED = 'A run went differently when we repeated it, which can hide a bug.';
 const NOT_AGAIN = 'A run failed, but not when we repeated it.';
 const DOUBTFUL =
   'Warning: this counterexample may need earlier runs, because one of those went differently when we repeated it.';

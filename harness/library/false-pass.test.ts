@@ -69,17 +69,14 @@ describe('state that outlives a run', () => {
     );
   });
 
-  test('a memoized token passes with a warning', async () => {
-    const pay = withMemoizedToken();
-    expect(await fuzzOutput(pay)).toMatch(/^fuzz passed.*Warning.*First: .*login/);
-  });
-
-  test('a memoized token passes although it shifts the faults', async () => {
-    const pay = withMemoizedToken();
-    expect(await fuzzOutput(pay, ok, { faults: ['lose', 'crash'] })).toMatch(
-      /^fuzz passed.*Warning/,
-    );
-  });
+  test.each([[[]], [['lose', 'crash']]])(
+    'a memoized token is refused, with the faults %j',
+    async (faults) => {
+      expect(await fuzzOutput(withMemoizedToken(), ok, { faults })).toMatch(
+        /^A run went differently.*First: .*login/,
+      );
+    },
+  );
 
   test('a circuit breaker that a fault opens for all later runs is refused', async () => {
     let failures = 0;
@@ -92,17 +89,19 @@ describe('state that outlives a run', () => {
 
   const calls = [{ id: 'shop', method: 'pay', atMs: 0 }];
   const replay = { seed: 1, isStorm: true, durationMs: 100, calls, faults: [] };
-  test.each([{}, { replay }])('a set of random keys gets a warning (%#)', async (options) => {
+  test.each([{}, { replay }])('a set of random keys is refused (%#)', async (options) => {
     expect(await fuzzOutput(() => post(crypto.randomUUID()), deduplicating(), {}, options)).toMatch(
-      /^fuzz passed.*Warning: this pass may hide a bug.*charges is 1 Again: .*charges is 0/,
+      /^A run went differently.*can hide a bug.*charges is 1 Again: .*charges is 0/,
     );
   });
 
-  test('a replay fits although its repeat has no login', async () => {
+  test('a replay whose repeat has no login blames that, and not its faults', async () => {
     const pay = withMemoizedToken();
     const faults = [{ kind: 'lose', from: 'shop', to: 'billing', nth: 2 }];
     const options = { replay: { ...replay, faults } };
-    expect(await fuzzOutput(pay, ok, { faults: ['lose'] }, options)).toMatch(/^fuzz passed/);
+    expect(await fuzzOutput(pay, ok, { faults: ['lose'] }, options)).toMatch(
+      /^A run went differently/,
+    );
   });
 
   test('a violation that only comes from earlier runs is no counterexample', async () => {
@@ -185,19 +184,15 @@ describe('work that never got done', () => {
   const status = (code: number) => () => new Response(null, { status: code });
 
   test.each([
-    [down, ok, /^fuzz passed.*Warning: shop.pay never succeeded in any run \(pay fails: down\)/],
+    [down, ok, /^shop.pay never succeeded in any run \(pay fails: down\)/],
     [() => new Promise(() => {}), ok, /^shop.pay never returned in any run,/],
-    [post, status(401), /^fuzz passed.*Warning: billing answered all 20 requests with 401/],
-    [
-      () => post().catch(ok),
-      Response.error,
-      /^fuzz passed.*Warning: no request to billing succeeded/,
-    ],
-    [post, status(404), /^fuzz passed.*Warning: billing answered all 20 requests with 404/],
+    [post, status(401), /^billing answered all 20 requests with 401/],
+    [() => post().catch(ok), Response.error, /^no request to billing succeeded/],
+    [post, status(404), /^billing answered all 20 requests with 404/],
     [post, down, /^billing answered all 20 requests with 500 \(.*throws: down\)/],
-    [post, status(503), /^fuzz passed.*Warning: billing answered all 20 requests with 503/],
-    [() => new Promise(() => setInterval(ok, 2_000)), ok, /^fuzz passed.*Warning: shop.pay never/],
-  ])('is named although another method returns (%#)', async (pay, handler, expected) => {
+    [post, status(503), /^billing answered all 20 requests with 503/],
+    [() => new Promise(() => setInterval(ok, 2_000)), ok, /^shop.pay never/],
+  ])('fails the test although another method returns (%#)', async (pay, handler, expected) => {
     expect(await fuzzOutput(pay, handler)).toMatch(expected);
   });
 
@@ -214,6 +209,13 @@ describe('work that never got done', () => {
     expect(await fuzzOutput(post, down, { sometimes })).toMatch(
       /^fuzz passed.*Warning: billing answered/,
     );
+  });
+
+  test('is only a warning for an endless loop whose result eventually judges, but not for a rejection', async () => {
+    const loop = () => new Promise(() => setInterval(ok, 2_000));
+    const more = { eventually: () => true };
+    expect(await fuzzOutput(loop, ok, more)).toMatch(/^fuzz passed.*Warning: shop.pay never/);
+    expect(await fuzzOutput(down, ok, more)).toMatch(/^shop.pay never succeeded/);
   });
 
   test('is a warning if it only gets done in another phase', async () => {
@@ -248,7 +250,9 @@ describe('a lazy query, which has then but is no promise', () => {
   });
 
   test('may reject as mayReject allows', async () => {
-    expect(await toldWith({ pay: query }, () => true)).toMatch(/^fuzz passed.*pay fails: down/);
+    expect(await toldWith({ pay: query }, () => true)).toMatch(
+      /^shop.pay never succeeded.*pay fails: down/,
+    );
   });
 
   test("doesn't run if a callback of setTimeout returns it, as in Node", async () => {

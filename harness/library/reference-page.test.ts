@@ -1,10 +1,8 @@
 /** The messages that the library's reference shows come from these systems. */
-import { afterEach, test, vi } from 'vitest';
+import { test } from 'vitest';
 import { expectShown } from '../dev/checks/shown-output.ts';
 import { failureOf } from './failure-of.ts';
 import { fuzz, serve, Service } from './index.ts';
-
-afterEach(() => void vi.restoreAllMocks());
 
 test('a server that never works', async () => {
   class Billing extends Service {
@@ -35,16 +33,15 @@ test('state in a module', async () => {
       seen.add(order);
     }
   }
-  const printed: string[] = [];
-  for (const method of ['log', 'warn'] as const)
-    vi.spyOn(console, method).mockImplementation((text) => printed.push(text));
-  await fuzz(
-    {
-      processes: { billing: Billing },
-      calls: { billing: { charge: ['tea'] } },
-      invariant: ({ billing }) => billing.charges <= 1,
-    },
-    { budget: 30 },
+  const { message } = await failureOf(
+    fuzz(
+      {
+        processes: { billing: Billing },
+        calls: { billing: { charge: ['tea'] } },
+        invariant: ({ billing }) => billing.charges <= 1,
+      },
+      { budget: 30 },
+    ),
   );
-  expectShown('docs/library/reference.md', 'module-state', printed.join('\n'));
+  expectShown('docs/library/reference.md', 'module-state', message);
 });

@@ -1,5 +1,6 @@
-import { expect, test, vi } from 'vitest';
-import { failureOf } from './failure-of.ts';
+import { expect, test } from 'vitest';
+import { failureOf, failureText } from './failure-of.ts';
+import { runInProcess } from './in-process.ts';
 import { fuzz, Service } from './index.ts';
 
 const sleep = (ms: number) => new Promise((done) => setTimeout(done, ms));
@@ -64,14 +65,18 @@ test("fields that can't be copied don't hide the failure", async () => {
   expect(story).toMatch(/a second term[^]*term: 0 → 1/);
 });
 
-test('a pass warns of a bug that was only logged', async () => {
-  class Careless extends Service {
-    override start(): void {
-      console.error(new TypeError('fetch failed'));
-      setTimeout(() => console.error(new TypeError('row is undefined')), 5);
-    }
-  }
-  const log = vi.spyOn(console, 'log').mockImplementation(() => {});
-  await fuzz({ processes: { a: Careless }, invariant: () => true }, { runs: 1 });
-  expect(log.mock.lastCall?.[0]).toContain('Warning: a logged "TypeError: row is undefined".');
+test('a bug that was only logged fails the test, but a logged network failure does not', async () => {
+  const logging = (error: Error) =>
+    failureText(
+      runInProcess(() => {
+        console.error(error);
+        console.error(JSON.stringify({ stack: error.stack }));
+        console.error(JSON.stringify({ error: String(error), attempt: 1 }));
+        console.error(`${error} (trying again)`);
+      }),
+    );
+  expect(await logging(new TypeError('row is undefined'))).toMatch(
+    /^a logged "TypeError: row is undefined"/,
+  );
+  expect(await logging(new TypeError('fetch failed'))).toBe('passed');
 });

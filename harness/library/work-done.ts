@@ -15,8 +15,6 @@ interface Method {
   /** How many calls were made and how many returned, for each kind of run, such as `any storm`. */
   readonly counts: Map<string, { calls: number; returned: number }>;
   rejection?: string | undefined;
-  /** Its process had a timer running at the end of a run, so the method may be a worker's endless loop. */
-  mayLoop?: boolean;
 }
 
 /**
@@ -50,38 +48,39 @@ export class WorkDone {
   }
 
   /**
-   * Reports each server and method that never did its work. It only warns of what also occurs in correct tests: a call
-   * or a request that must be refused, an endless loop, or a stub that's always down. Returns the names of those methods.
+   * Reports each server and method that never did its work, and returns the names of those methods. A request that must
+   * be refused or a stub that's always down looks just like a wrong setting, so the test has to say what it expects.
    *
-   * @throws RuleBroken in the other cases, unless the system says with `sometimes` which work it expects
+   * @throws RuleBroken unless it has said so with `sometimes`, or the finding leaves enough that was tested
    */
   judge({ sometimes = {}, eventually }: AnySystem): readonly string[] {
     const named: string[] = [];
-    const object = (finding: string, mayBeMeant: boolean) => {
-      if (mayBeMeant || Object.keys(sometimes).length > 0) warnings.add(`Warning: ${finding}.`);
+    const object = (finding: string, isMinor: boolean) => {
+      if (isMinor || Object.keys(sometimes).length > 0) warnings.add(`Warning: ${finding}.`);
       else refuse(wrap(`${finding}, so its work was never tested. ${ADVICE}`, 80).join('\n'));
     };
     for (const [id, { requests, answers, statuses, hasWorked, error }] of this.#servers) {
       if (hasWorked) continue;
       const all = [...statuses].toSorted();
-      const isBroken =
-        error !== undefined && all.every((status) => status.startsWith('5') || status === REFUSAL);
       const share = answers === 1 ? 'its one request' : `all ${count(answers)} requests`;
       if (answers > 0)
         object(
           `${id} answered ${share} with ${all.join(' or ')}${aside(error)}`,
-          !isBroken || answers < MIN_TRIES,
+          answers < MIN_TRIES,
         );
-      else if (requests >= MIN_TRIES) object(`no request to ${id} succeeded`, true);
+      else if (requests >= MIN_TRIES) object(`no request to ${id} succeeded`, false);
     }
     const returning = [...this.#methods.values()].filter(hasReturned).map(({ op }) => op);
-    for (const [name, { op, counts, rejection, mayLoop }] of this.#methods) {
+    for (const [name, { op, counts, rejection }] of this.#methods) {
       const empty = [...counts].find(([, each]) => each.calls >= MIN_TRIES && each.returned === 0);
       if (empty === undefined) continue;
-      const mayBeEndless = mayLoop || eventually !== undefined;
+      // The method has been tested all the same if it returns in longer runs, or on another process, such as the leader.
+      const worksElsewhere = returning.includes(op);
+      // A worker's endless loop never returns, and `eventually` says what it has to achieve instead.
+      const isJudgedLoop = rejection === undefined && eventually !== undefined;
       object(
         `${name} never ${rejection ? 'succeeded' : 'returned'} in ${empty[0]}${aside(rejection)}`,
-        rejection !== undefined || returning.includes(op) || mayBeEndless,
+        worksElsewhere || isJudgedLoop,
       );
       if (empty[0] === ANY_RUN) named.push(name);
     }
@@ -100,7 +99,6 @@ export class WorkDone {
         if (respondedAt !== undefined) counts.returned++;
       }
       if (hasReturned(method)) continue;
-      method.mayLoop ||= world.machine(client).timers.running().length > 0;
       method.rejection ??= world.trace
         .all('note')
         .find(
@@ -118,10 +116,9 @@ export class WorkDone {
       const message = trace.dataAt(code === CODES.send ? at : trace.causeAt(at));
       if (typeof message !== 'object') continue;
       const { $request, $response, $segment, $minor } = Object(message);
-      // In a protocol that we don't know, any data that reaches a server counts as its work.
+      // In a protocol that we don't know, any data that a server gets or sends counts as its work.
       const isData = $segment !== undefined && !$minor && ($request ?? $response) === undefined;
-      if (code === CODES.send ? $response === undefined : $request === undefined && !isData)
-        continue;
+      if (!isData && (code === CODES.send ? $response : $request) === undefined) continue;
       const id = trace.processes[trace.whereAt(at)] as string;
       const server: Server = this.#servers.get(id) ?? {
         requests: 0,

@@ -30,4 +30,4 @@ function errorNames(error: unknown): readonly string[] {
 const PROGRAMMING_ERRORS = ['TypeError', 'ReferenceError', 'BadHistory', 'RuleBroken', 'ToDo'];
 const ASSERTION_NAME = /^(\w*Assertion|JestExtend)Error$/;
 /** The messages of the TypeErrors from Node's `fetch`, if a connection fails before or within a response. */
-const NETWORK_FAILURES = ['fetch failed', 'terminated'];
+export const NETWORK_FAILURES = ['fetch failed', 'terminated'];
