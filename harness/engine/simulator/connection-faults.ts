@@ -38,17 +38,6 @@ export function symptomOf(why: unknown): Symptom | undefined {
   return SYMPTOMS.find((symptom) => describeSymptom(symptom) === why);
 }
 
-/** How often each fault has struck in a run. Each strike is one of the trace's `lose` or `crash` entries. */
-export function countConnectionFaults(trace: Trace): Record<ConnectionFaultName, number> {
-  const counts = { hang: 0, gateway: 0, 'database-restart': 0 };
-  for (let at = 0; at < trace.length; at++) {
-    const symptom = trace.codeAt(at) === CODES.lose && symptomOf(trace.dataAt(at));
-    if (symptom) counts[faultNameOf(symptom)]++;
-    if (isOrderlyShutdown(trace, at)) counts['database-restart']++;
-  }
-  return counts;
-}
-
 /** Whether this entry of a trace is the shutdown with which a 'database-restart' begins. */
 export function isOrderlyShutdown(trace: Trace, at: number): boolean {
   return trace.codeAt(at) === CODES.crash && Object(trace.dataAt(at)).isOrderly === true;
