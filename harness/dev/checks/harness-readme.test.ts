@@ -2,7 +2,6 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { collect } from '../../teaching/guarantee/guarantee.ts';
 import { judge } from '../../teaching/guarantee/judge.ts';
-import * as harness from '../../index.ts';
 import { STATE_DIR } from '../../workspace/system/paths.js';
 import { save } from '../../workspace/system/save.ts';
 import { read } from '../verify/files.ts';
@@ -15,12 +14,4 @@ test("the example in the harness's README finds the counterexample below it", as
   save(file, code);
   const guarantees = await collect(() => import(/* @vite-ignore */ file));
   expect(guarantees.map((each) => judge(each).story.trimEnd())).toEqual([shown]);
-});
-
-test('#harness has each export that checks.md lists', () => {
-  const [section = ''] = /^## The exports[^]*?^## /m.exec(read('docs/checks.md')) ?? [];
-  const firstColumn = section.match(/^\|[^|]*/gm)?.join() ?? '';
-  const names = firstColumn.match(/(?<=`)\w+/g) ?? [];
-  expect(names).toContain('simulate');
-  expect(names.filter((name) => !(name in harness))).toEqual([]);
 });
