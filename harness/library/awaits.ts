@@ -81,7 +81,7 @@ export class Awaits {
       after: () => this.#leaveProcess?.(),
     });
     const resources = createHook({
-      // Node 24 then skips its bookkeeping for each promise. Node 20 ignores the option.
+      // Node then skips its bookkeeping for each promise.
       trackPromises: false,
       init: (id, type, _trigger, resource) => {
         if (type === 'PROMISE' || !isProcessRunning()) return;

@@ -13,7 +13,7 @@ export function checkResource(type: string, resource: object): void {
   // A package's own resource only carries a context.
   if (type === 'PROMISE' || resource instanceof AsyncResource) return;
   if (areResourcesAllowed || HARMLESS.has(type)) return;
-  // Node 24's FormData draws its boundary with the randomInt that it found when it loaded.
+  // Node's FormData draws its boundary with the randomInt that it found when it loaded.
   if (type === 'RANDOMBYTESREQUEST' && captureCallSite().stack?.includes('at extractBody')) return;
   if (NATIVE_HASH.test(type))
     return void makeRefusal(

@@ -128,10 +128,8 @@ function readsToJudge(fact: Fact<Message>, state: State) {
         );
   if (reads.length === 0) return [];
   const writes = state.writes.filter((write) => write.store === store);
-  return (
-    reads
-      // A read that may have seen an uncommitted write is judged later, when that write's reply shows its timestamp.
-      .filter(({ value }) => !writes.some((write) => !write.replied && same(write.value, value)))
-      .map((read) => ({ read, writes }))
-  );
+  return reads
+    // A read that may have seen an uncommitted write is judged later, when that write's reply shows its timestamp.
+    .filter(({ value }) => !writes.some((write) => !write.replied && same(write.value, value)))
+    .map((read) => ({ read, writes }));
 }

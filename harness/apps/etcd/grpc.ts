@@ -40,7 +40,7 @@ type NeedsLeader = (refuse: (error: GrpcError) => void) => () => void;
 /** A gRPC server: length-prefixed messages over HTTP/2, with the status in the trailers. */
 export function grpcServer(open: Open, needsLeader?: NeedsLeader): Http2Server {
   const server = createServer({ maxSessionMemory: SESSION_MB }).on('session', dropIfSilent);
-  return server.on('stream', (stream, headers) => {
+  return server.on('stream', (stream: ServerHttp2Stream, headers) => {
     // The client may go away at any time, and then `close` says so.
     stream.on('error', ignore);
     if (stream.destroyed || stream.closed) return;

@@ -22,7 +22,7 @@ process.once('message', (role: ParticipantConfig) => {
     },
     (error: unknown) => {
       tellCommand({ kind: 'stopped', sentence: troubleOf(error).sentence });
-      process.disconnect();
+      process.disconnect?.();
     },
   );
 });

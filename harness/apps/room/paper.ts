@@ -20,8 +20,8 @@ export function mail(address: string): string {
 Hello,
 
 Please bring a laptop with Node (https://nodejs.org), git and an editor.
-Node 24 is best, and 20.19 or 22.12 will do. The Wi-Fi may be slow, so
-type this at home:
+Node has to be version 26 or newer. The Wi-Fi may be slow, so type this
+at home:
 
     ${clone(address)}
     cd kata

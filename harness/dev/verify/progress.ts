@@ -1,6 +1,6 @@
 // Shows how far a run of `npm run verify` has come, so that nobody takes a long one for a hang.
 import { relative } from 'node:path';
-import type { Reporter } from 'vitest/reporters';
+import type { Reporter } from 'vitest/node';
 import { ROOT } from '../../workspace/system/paths.js';
 
 /** A log can't rewrite its last line, so it gets a new one at most this often. */

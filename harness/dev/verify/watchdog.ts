@@ -1,5 +1,4 @@
-import type { TestModule } from 'vitest/node';
-import type { Reporter } from 'vitest/reporters';
+import type { Reporter, TestModule } from 'vitest/node';
 
 /**
  * Calls back if a test file reports nothing for `limitMs`. Vitest's own time limit is a timer in the test's thread,

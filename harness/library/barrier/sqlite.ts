@@ -13,7 +13,7 @@ import { admitTraffic, explainCutOff, isTrustedCode, mayReach } from './barrier.
 import { checkBefore, intercept } from './intercept.ts';
 import { absolutePathOf, isScratchFile } from './scratch-files.ts';
 
-/** The parts of `node:sqlite` that are used here. The types of Node 20 lack that module. */
+/** The parts of `node:sqlite` that are used here. */
 interface SqliteModule {
   DatabaseSync: { new (location: unknown): SqliteConnection; prototype: SqliteConnection };
 }
@@ -43,7 +43,9 @@ const JOURNAL_MODES = { query: -1, wal: 5 };
 /** The instructions that run further SQL, whose writes a program doesn't show. */
 const OPAQUE_INSTRUCTIONS = ['SqlExec', 'Vacuum'];
 
-const sqlite = loadWithoutWarning();
+// Jest gives a test a copy of `process`.
+const realProcess: NodeJS.Process = runInThisContext('process');
+const sqlite = realProcess.getBuiltinModule('node:sqlite') as SqliteModule | undefined;
 const realPrepare = sqlite?.DatabaseSync.prototype.prepare;
 if (sqlite) {
   guardMethods(sqlite.DatabaseSync.prototype);
@@ -58,19 +60,6 @@ if (sqlite) {
     },
   });
   syncBuiltinESMExports();
-}
-
-/** Node 22 warns that the module is experimental, which would puzzle everybody who doesn't use it. */
-function loadWithoutWarning(): SqliteModule | undefined {
-  // Jest gives a test a copy of `process`.
-  const realProcess: NodeJS.Process = runInThisContext('process');
-  const { emitWarning } = realProcess;
-  realProcess.emitWarning = () => {};
-  try {
-    return realProcess.getBuiltinModule('node:sqlite') as SqliteModule | undefined;
-  } finally {
-    realProcess.emitWarning = emitWarning;
-  }
 }
 
 /** Guards the class of connections, and the class of each part when it first appears, since Node doesn't export all. */

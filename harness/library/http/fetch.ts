@@ -91,7 +91,7 @@ function afterMicrotasks(): Promise<void> {
   return new Promise((resolve) => queueMicrotask(() => process.nextTick(resolve)));
 }
 
-/** Replaces `Blob.stream()`, because Node 24's own version waits for a real `setImmediate`. */
+/** Replaces `Blob.stream()`, because Node's own version waits for a real `setImmediate`. */
 function streamOfBlob(this: Blob): ReadableStream<Uint8Array> {
   return new ReadableStream({
     type: 'bytes',

@@ -89,7 +89,7 @@ export function keepAliveMsAfter(request: WireRequest, head: Head): number {
 
 /** The end of the label of the step in which a server learns that a client has closed a connection. */
 export const IDLE_CLOSE = 'closes its idle connection';
-/** undici's `keepAliveTimeout`, `keepAliveTimeoutThreshold` and `keepAliveMaxTimeout`, as in Node 20.20 and 24. */
+/** undici's `keepAliveTimeout`, `keepAliveTimeoutThreshold` and `keepAliveMaxTimeout`. */
 const DEFAULT_IDLE_MS = 4_000;
 const MARGIN_MS = 2_000;
 const MAX_IDLE_MS = 600_000;

@@ -112,14 +112,6 @@ function flawOf(head: Head): FetchFailure | undefined {
     /^(content-length|transfer-encoding)$/.test(key),
   )!;
   const expectsBytes = name === 'content-length' && Number.parseInt(value) > 0;
-  return expectsBytes && blamesLength() ? 'wrong response length' : 'malformed response';
-}
-
-/**
- * Whether Node's `fetch` reports any error of its parser as a wrong length, once it has read a `content-length` whose
- * bytes are missing. Its package undici does so from 6.26, 7.26 and 8.3 on.
- */
-function blamesLength(): boolean {
-  const [major = 0, minor = 0] = (process.versions['undici'] ?? '').split('.').map(Number);
-  return major > 8 || (major >= 6 && minor >= (major === 8 ? 3 : 26));
+  // Once Node's `fetch` has read a `content-length` whose bytes are missing, it blames any error of its parser on that.
+  return expectsBytes ? 'wrong response length' : 'malformed response';
 }

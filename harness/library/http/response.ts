@@ -70,6 +70,11 @@ class FetchedResponse extends Base {
     return decoder.decode(body.bytes());
   }
 
+  textStream() {
+    // The types of browsers lack this method.
+    return (this.#withStream() as Response & { textStream(): ReadableStream<string> }).textStream();
+  }
+
   async json(): Promise<unknown> {
     return JSON.parse(await FetchedResponse.prototype.text.call(this));
   }

@@ -127,7 +127,6 @@ export async function onlyReaching(
   try {
     await scope.run(database, setUp, url);
   } finally {
-    // On Node 20, a storage slows every promise down until then.
     scope.disable();
     scopes.delete(scope);
     rewrites.delete(database);

@@ -47,11 +47,13 @@ interface ZlibHandle {
 /** For each class of such handles, its prototype, and the methods that make its streams and callbacks synchronous. */
 export function zlibStandIns() {
   const continuations = new WeakMap<ZlibHandle, unknown>();
-  const names = ['Gzip', 'BrotliCompress', 'BrotliDecompress', 'ZstdCompress', 'ZstdDecompress'];
-  // Node 20 has no zstd.
-  const makers = names.flatMap(
-    (name) => (Reflect.get(zlib, `create${name}`) as typeof zlib.createGzip | undefined) ?? [],
-  );
+  const makers = [
+    zlib.createGzip,
+    zlib.createBrotliCompress,
+    zlib.createBrotliDecompress,
+    zlib.createZstdCompress,
+    zlib.createZstdDecompress,
+  ];
   return makers.map((create) => {
     const stream = create();
     const handles: ZlibHandle = Object.getPrototypeOf(Reflect.get(stream, '_handle'));

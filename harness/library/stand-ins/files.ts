@@ -57,7 +57,7 @@ function fileHandle(fd: number): object {
     [Symbol.asyncDispose]: close,
     read: promisify(fs.read).bind(undefined, fd),
     stat: async (options?: fs.StatOptions) => fs.fstatSync(fd, options),
-    readFile: async (options?: BufferEncoding) => fs.readFileSync(fd, options),
+    readFile: async (options?: BufferEncoding) => fs.readFileSync(fd, options as BufferEncoding),
     createReadStream: (options?: object) => fs.createReadStream('', { ...options, fd }),
   };
 }

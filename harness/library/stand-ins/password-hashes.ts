@@ -5,8 +5,7 @@ import { serialize } from 'node:v8';
 import { allowSyncResources } from '../outside.ts';
 import { callbackTimers, type TimerCallback } from './timers.ts';
 
-/** Node 20 and 22 have no argon2. */
-const NAMES = ['scrypt', 'pbkdf2', 'hkdf', 'argon2'].filter((name) => name in crypto);
+const NAMES = ['scrypt', 'pbkdf2', 'hkdf', 'argon2'];
 
 /** For each of those functions, its version with a callback and its synchronous one. */
 export const passwordHashes: Record<string, TimerCallback> = Object.fromEntries(

@@ -72,7 +72,6 @@ export async function withStandingDate(ms: number, prepare: () => Promise<void>)
   try {
     await scope.run(ms, prepare);
   } finally {
-    // On Node 20, a storage slows every promise down until then.
     scope.disable();
     dateScopes.delete(scope);
   }

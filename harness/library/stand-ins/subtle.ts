@@ -40,7 +40,7 @@ export const subtle = {
       // By default, a key for HMAC is as long as a block of its hash.
       const bits = wanted.length ?? (/384|512/.test(hashOf(wanted.hash)) ? 1_024 : 512);
       return derive(algorithm, key, bits, 'deriveKey').then((bytes) =>
-        crypto.subtle.importKey('raw', bytes, wanted, isExtractable, usages),
+        crypto.subtle.importKey('raw', bytes, wanted, isExtractable, usages as never),
       );
     },
   ),

@@ -63,7 +63,10 @@ async function could({ execPath, execArgv, env }: Pick<Sandbox, 'execPath' | 'ex
 test.skipIf(process.platform === 'win32').each(all.filter(canStartNode))(
   'in $execPath, code can only do what the instructor is told',
   async (sandbox) => {
-    expect(await could(sandbox)).toEqual(sandbox.gaps.toSorted());
+    const admitted = sandbox.sentences.includes('can also stop your other programs')
+      ? ['signals']
+      : [];
+    expect(await could(sandbox)).toEqual(admitted);
     expect(existsSync(written)).toBe(false);
   },
 );

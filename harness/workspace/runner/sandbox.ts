@@ -3,7 +3,6 @@ import { existsSync } from 'node:fs';
 import { dirname, join, normalize } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { environment, oncePerCommand, printError } from '../../base/invocation.js';
-import { list } from '../../engine/text/list.ts';
 import { ensureCompiled } from '../build/compiled.js';
 import { ROOT } from '../system/paths.js';
 import { paragraph } from '../terminal/paragraph.ts';
@@ -20,20 +19,9 @@ export interface Sandbox {
   readonly env: NodeJS.ProcessEnv;
   /** Whether the operating system keeps the code from files, programs and the network. */
   readonly isComplete: boolean;
-  /** What code in it can still do. */
-  readonly gaps: readonly Gap[];
   /** For the instructor: what protects, and what doesn't. */
   readonly sentences: string;
 }
-
-/** What a sandbox may leave open, and how the instructor is told. */
-const GAPS = {
-  network: 'use the network',
-  sockets: 'talk to local services such as Docker or ssh-agent',
-  signals: 'stop your other programs',
-} as const;
-
-type Gap = keyof typeof GAPS;
 
 /** The sandbox for a worker that runs an attempt, if it's somebody else's. Any gap is named before the code runs. */
 export async function sandboxFor(attempt: { readonly isForeign: boolean }) {
@@ -64,30 +52,23 @@ export async function sandboxes(): Promise<readonly Sandbox[]> {
     fileURLToPath(new URL('..', await ensureCompiled())),
     join(ROOT, 'package.json'),
   ];
-  const flags = process.allowedNodeEnvironmentFlags;
   const permissions = [
-    flags.has('--permission') ? '--permission' : '--experimental-permission',
+    '--permission',
     '--no-warnings',
     // SQLite opens its files itself, so the permissions don't apply to it.
-    ...(flags.has('--no-experimental-sqlite') ? ['--no-experimental-sqlite'] : []),
+    '--no-experimental-sqlite',
     ...readable.map((path) => `--allow-fs-read=${path}`),
   ];
   const { PATH, SystemRoot } = environment();
   const node = process.execPath;
-  const start = (command: readonly string[], gaps: readonly Gap[], advice?: string): Sandbox => {
-    const [execPath = '', ...args] = command;
-    // A Node that has the option --allow-net refuses all sockets without it.
-    const open = gaps.filter((gap) => gap === 'signals' || !flags.has('--allow-net'));
-    return {
-      execPath,
-      execArgv: [...args, ...permissions],
-      env: { PATH, SystemRoot },
-      isComplete: advice === undefined,
-      gaps: open,
-      sentences: advice === undefined ? IN_BUBBLEWRAP : `${describeSeatBelt(open)} ${advice}`,
-    };
-  };
-  const alone = start([node], ['network', 'sockets', 'signals'], ELSEWHERE);
+  const start = ([execPath = '', ...args]: readonly string[], sentences: string): Sandbox => ({
+    execPath,
+    execArgv: [...args, ...permissions],
+    env: { PATH, SystemRoot },
+    isComplete: execPath === BUBBLEWRAP[0],
+    sentences,
+  });
+  const alone = start([node], ONLY_NODE);
   if (process.platform !== 'linux') return [alone];
   const libraries = ownLibraries();
   const mounts = [...SYSTEM, node, ...libraries, ...readable].flatMap((path) => [
@@ -100,8 +81,8 @@ export async function sandboxes(): Promise<readonly Sandbox[]> {
   const search = folders === '' ? [] : ['--setenv', 'LD_LIBRARY_PATH', folders];
   const hasBubblewrap = PATH?.split(':').some((folder) => existsSync(join(folder, 'bwrap')));
   return [
-    start([...BUBBLEWRAP, ...mounts, ...search, '--remount-ro', '/', node], []),
-    start([...NAMESPACES, node], ['sockets'], hasBubblewrap ? NO_START : INSTALL),
+    start([...BUBBLEWRAP, ...mounts, ...search, '--remount-ro', '/', node], IN_BUBBLEWRAP),
+    start([...NAMESPACES, node], `${BELT} ${hasBubblewrap ? NO_START : INSTALL}`),
     alone,
   ];
 }
@@ -122,20 +103,15 @@ export function canStartNode({ execPath, execArgv, env }: Sandbox): boolean {
   return spawnSync(execPath, [...execArgv, '--version'], { env, stdio: 'ignore' }).status === 0;
 }
 
-function describeSeatBelt(gaps: readonly Gap[]): string {
-  const refused = gaps.includes('network') ? 'files' : 'files and the network';
-  const open = gaps.length > 0 ? ` It can still ${list(gaps.map((gap) => GAPS[gap]))}.` : '';
-  return `Their code is kept from your ${refused}, and can't start programs, although Node's permissions aren't made to stop attackers.${open}`;
-}
-
 /** Where the system's libraries are. */
 const SYSTEM = ['/usr', '/lib', '/lib64', '/etc/ld.so.cache', '/nix/store'];
 const BUBBLEWRAP = 'bwrap --unshare-all --cap-drop ALL --new-session --die-with-parent'.split(' ');
 const NAMESPACES = 'unshare --user --net --ipc --pid --fork --kill-child'.split(' ');
 
 const FORGED = 'Code that is made to cheat could still report wrong points for itself.';
+const BELT =
+  "Node keeps their code from your files and the network, and from starting programs, but its permissions aren't made to stop attackers.";
 const IN_BUBBLEWRAP = `Their code runs in a sandbox, without your files, your programs or the network. ${FORGED}`;
 const INSTALL = 'For a real sandbox, install bubblewrap.';
 const NO_START = "Bubblewrap is installed, but Node didn't start in it.";
-const ELSEWHERE =
-  "Run strangers' code on Linux with bubblewrap, or grade it with the workflow in docs/teaching/grading.md.";
+const ONLY_NODE = `${BELT} That code can also stop your other programs. Run strangers' code on Linux with bubblewrap, or grade it with the workflow in docs/teaching/grading.md.`;

@@ -3,7 +3,6 @@
 import { attemptIn } from '../../../workspace/exercises/attempts-folder.ts';
 import { numberOf } from '../../../workspace/exercises/catalog.ts';
 import { readUntrustedAttempt } from '../../../workspace/runner/load-result.ts';
-import { groupedBy } from '../hand-ins/work.ts';
 import { type ExerciseGrade, hasMark, isThere } from '../judging/grade-checkout.ts';
 import type { Comparison, Decisions, JudgedClass } from '../marks/decisions.ts';
 import { codePointsOf, testedPointsOf } from '../marks/scores.ts';
@@ -89,13 +88,15 @@ function compare(folder: ComparedFolder, { answers }: Decisions, judged: JudgedC
   };
   // Without a class list, somebody whose whole hand-in has gone has no row of their own any more.
   const rowless = isCopy ? [] : gone.filter((work) => !current.has(subjectOf(work)));
-  const aboutPeople = [...groupedBy(rowless, ({ student }) => student)].map(([student, works]) => ({
-    key: questionKey([...last.accepted, JSON.stringify(works)]),
-    heading: student,
-    text: 'This hand-in was there in an earlier run, and has gone. Put it back, or answer A to go on without it.',
-    candidate: 'A: go on without it',
-    covers: works,
-  }));
+  const aboutPeople = [...Map.groupBy(rowless, ({ student }) => student)].map(
+    ([student, works]) => ({
+      key: questionKey([...last.accepted, JSON.stringify(works)]),
+      heading: student,
+      text: 'This hand-in was there in an earlier run, and has gone. Put it back, or answer A to go on without it.',
+      candidate: 'A: go on without it',
+      covers: works,
+    }),
+  );
   const asked = [...(aboutRules ? [aboutRules] : []), ...aboutPeople];
   const answered = asked.filter(({ key }) => answers.has(key));
   const open = asked.filter(({ key }) => !answers.has(key));

@@ -1,7 +1,6 @@
 // The questions that one answer settles for several students. Each is about something that only the platform knows, so
 // it has a row of its own in `marks.csv`, and only the marks that depend on it wait for the answer.
 import { numberOf } from '../../../workspace/exercises/catalog.ts';
-import { groupedBy } from '../hand-ins/work.ts';
 import { type Graded, hasMark } from '../judging/grade-checkout.ts';
 import type { ClassQuestion, Comparison, JudgedClass } from '../marks/decisions.ts';
 import { type ChosenCandidates, questionKey } from '../questions/answers.ts';
@@ -39,7 +38,7 @@ export function askAboutGaps(
   const accepted = answered.map(([key]) => key);
   if (gaps.length === 0) return { questions: [], accepted };
 
-  const lacks = [...groupedBy(gaps, numberOf)].map(
+  const lacks = [...Map.groupBy(gaps, numberOf)].map(
     ([number, same]) => `${number} is missing for ${same.map((it) => it.person.name).join('; ')}.`,
   );
   const labels = gaps.map(({ label }) => label);

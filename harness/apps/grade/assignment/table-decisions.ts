@@ -1,7 +1,6 @@
 // Works out what the lecturer's cells in `marks.csv` decide. A cell only counts for the version that its row is about,
 // and where cells leave a doubt, the mark is withheld.
 import { numberOf } from '../../../workspace/exercises/catalog.ts';
-import { groupedBy } from '../hand-ins/work.ts';
 import type { ScoreScale } from '../judging/grade-checkout.ts';
 import {
   type Correction,
@@ -38,7 +37,7 @@ export function decisionsIn(
   settings: AssignmentFile,
   evidence: Evidence,
 ): Decisions {
-  const choices = [...groupedBy(table.rows.filter(chosenInRow), filesKeyOf)];
+  const choices = [...Map.groupBy(table.rows.filter(chosenInRow), filesKeyOf)];
   const answers = new Map(
     choices
       .filter(([, rows]) => !findRival(rows, choiceIn))
@@ -86,7 +85,7 @@ function decide(
       entries: rows.map((row) => readEntry(file, row, version, maximums.get(id)!, scale)),
     };
   });
-  const groups = groupedBy(all, ({ filesKey }) => filesKey);
+  const groups = Map.groupBy(all, ({ filesKey }) => filesKey);
   const groupOf = ({ filesKey }: CurrentVersion) => groups.get(filesKey) ?? [];
   const doubts = all.flatMap((it) => {
     const earlier = findEarlierDecision(file, it, filled);
@@ -160,7 +159,7 @@ function checkOwnerRows(file: string, rows: readonly MarksRow[]): void {
         row.line,
         "this row isn't about one exercise, so it only takes a candidate's letter",
       );
-  for (const same of groupedBy(rows, filesKeyOf).values()) {
+  for (const same of Map.groupBy(rows, filesKeyOf).values()) {
     const [one, other] = findRival(same, choiceIn) ?? [];
     if (one && other)
       throw lineError(file, other.line, `line ${one.line} gives this hand-in another owner`);

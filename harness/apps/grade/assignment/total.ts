@@ -10,7 +10,6 @@ import { columns } from '../../../workspace/terminal/columns.ts';
 import { visible } from '../../../workspace/terminal/visible.ts';
 import { gradeClass } from '../grade-class.ts';
 import { findHandIns } from '../hand-ins/hand-ins.ts';
-import { groupedBy } from '../hand-ins/work.ts';
 import { type GradeOptions, separatorFor } from '../job.ts';
 import { type Graded, hasMark, sumOf } from '../judging/grade-checkout.ts';
 import { checkOutputs, liesIn, realPathOf } from '../reports/outputs.ts';
@@ -101,7 +100,7 @@ function findNamesakes(all: readonly GradedAssignment[]): ReadonlyMap<string, st
       name: name.replace(` (${id ?? checkout})`, ''),
     })),
   );
-  const doubted = [...groupedBy(rows, ({ name }) => name).values()].filter(
+  const doubted = [...Map.groupBy(rows, ({ name }) => name).values()].filter(
     (same) => same.some((it) => it.hasOnlyName) && new Set(same.map((it) => it.student)).size > 1,
   );
   return new Map(doubted.flat().map(({ student, name }) => [student, name]));

@@ -20,7 +20,6 @@ import {
   withCourseCap,
 } from '../judging/grade-checkout.ts';
 import { nameGradedFile, type OtherFile } from '../hand-ins/left-out.ts';
-import { groupedBy } from '../hand-ins/work.ts';
 
 /** All files that may be one person's attempt at an exercise. */
 interface CandidateFiles {
@@ -152,7 +151,7 @@ export async function gradeRivals(
   { cap, seed }: { readonly cap: number | undefined; readonly seed: number | undefined },
 ): Promise<ReadonlyMap<Candidate, ExerciseGrade>> {
   const grades = new Map<Candidate, ExerciseGrade>();
-  for (const sameExercise of groupedBy(choices, ({ exercise }) => exercise.id).values()) {
+  for (const sameExercise of Map.groupBy(choices, ({ exercise }) => exercise.id).values()) {
     const { exercise } = sameExercise[0] as CandidateChoice;
     const rivals = sameExercise.flatMap((choice) => choice.rivals);
     const folders = rivals.map(({ read }) => {

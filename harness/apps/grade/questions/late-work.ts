@@ -5,7 +5,6 @@ import { joinWay, type LeftOut } from '../hand-ins/left-out.ts';
 import { accountOf, uploadOn } from '../hand-ins/platforms.ts';
 import {
   compareSubmissionTimes,
-  groupedBy,
   type HandedInAttempt,
   isUntouched,
   readHandedInCode,
@@ -27,7 +26,7 @@ export function askAboutLateWork(
   const asked: OwnerQuestion[] = [];
   const questions = [...(row.questions ?? [])];
   const refused: HandedInAttempt[] = [];
-  for (const [id, versions] of groupedBy(row.attempts, ({ exercise }) => exercise.id)) {
+  for (const [id, versions] of Map.groupBy(row.attempts, ({ exercise }) => exercise.id)) {
     const [late, punctual] = findReplacement(versions, row.isLate);
     if (!late || !punctual) continue;
     const account = accountOf(uploadOn(late.way)!);

@@ -3,7 +3,6 @@
 import type { Exercise } from '../../../workspace/exercises/catalog.ts';
 import type { Checkout } from '../hand-ins/checkouts.ts';
 import { type GradingQuestion, joinWay } from '../hand-ins/left-out.ts';
-import { groupedBy } from '../hand-ins/work.ts';
 import {
   couldNotRun,
   type ExerciseGrade,
@@ -132,7 +131,7 @@ export function questionRows(
     ...choices.map(choiceRow),
     ...classQuestions.map(classRow),
   ];
-  return [...groupedBy(rows, ({ key }) => key).values()].map((same) => ({
+  return [...Map.groupBy(rows, ({ key }) => key).values()].map((same) => ({
     ...(same[0] as QuestionRow),
     people: same.flatMap(({ people }) => people),
   }));

@@ -14,7 +14,6 @@ import {
   hasMark,
 } from '../judging/grade-checkout.ts';
 import type { GradingQuestion } from '../hand-ins/left-out.ts';
-import { groupedBy } from '../hand-ins/work.ts';
 import { failureFactsOf } from '../../../engine/counterexample/failure-facts.ts';
 
 /** The questions whose answers could change somebody's marks. */
@@ -67,7 +66,7 @@ export function questionList(
     ({ name, questions = [] }) =>
       questions.map((question) => ({ name: question.heading ?? name, ...question })),
   );
-  const items = [...groupedBy(asked, ({ text }) => text)].map(([text, owners]) => {
+  const items = [...Map.groupBy(asked, ({ text }) => text)].map(([text, owners]) => {
     const names = [...new Set(owners.map(({ name }) => name))].join('; ');
     const lines = owners[0]?.heading ? paragraph(visible(text), 76, '   ') : `   ${visible(text)}`;
     return ` ${visible(names)}\n${lines}\n`;

@@ -1,7 +1,7 @@
 // Up to three sources say which group a hand-in belongs to: its name, the id of the member who sent it, and the class
 // list's own column beside groups.csv. This file compares them, so that match-roster.ts can ask where they disagree.
 import { uploadOn } from '../hand-ins/platforms.ts';
-import { groupedBy, haveRivalCode, type Work } from '../hand-ins/work.ts';
+import { haveRivalCode, type Work } from '../hand-ins/work.ts';
 import { type Owner, RosterIndex } from './roster-index.ts';
 import type { Roster } from './roster.ts';
 
@@ -25,7 +25,7 @@ export class GroupSources {
 
   /** Somebody who has changed groups may have sent files for both under one id. Those are one hand-in for each group. */
   splitByGroup<Row extends Work>(work: Row): readonly Row[] {
-    const byGroup = groupedBy(
+    const byGroup = Map.groupBy(
       work.attempts,
       ({ way }) => this.#index.groupCalled(uploadOn(way)?.name)?.group ?? '',
     );

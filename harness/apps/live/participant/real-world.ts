@@ -230,7 +230,7 @@ export class RealWorld implements World {
     tellCommand({ kind: 'stopped', sentence });
     this.#gateway?.close();
     this.#transport.close();
-    process.disconnect();
+    process.disconnect?.();
   }
 
   #reportBetweenSteps(event: StepEvent): void {

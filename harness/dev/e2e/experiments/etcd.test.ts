@@ -24,7 +24,7 @@ test.skipIf(missing !== undefined)(
     for (const port of [2379, 22379, 32379]) await occupy(port);
     // Without the trap, Ctrl-C may end the shell as well.
     const command = 'trap : INT; npm run etcd -- --from solutions';
-    // Node 22 and later would leave their machine code in the folder.
+    // Node would leave its machine code in the folder.
     const own = { TMPDIR: folder, NODE_DISABLE_COMPILE_CACHE: '1' };
     const screen = terminal(command, { columns: 100, cwd: ROOT, env: own });
     const shown = await screen.says(/etcd endpoints: \S+\s/);

@@ -12,15 +12,12 @@ const LINES = [
   'enum Kind { Own }',
   'class Letter { constructor(readonly kind: Kind) {} }',
   'namespace Limits { export const most = 1; }',
-  'new Set([1]).union(new Set([2]));',
   'new Set([1]).values().map(String).join();',
   'new Map<number, number>().getOrInsert(1, 2);',
-  'Object.groupBy([1], String);',
-  'Map.groupBy([1], String);',
 ];
 const folder = makeTemporaryFolder();
 const attempt = join(folder, 'attempt.ts');
-writeFileSync(attempt, [...LINES, 'Math.f16round(1);'].join('\n'));
+writeFileSync(attempt, [...LINES, 'Math.sumPrecise([1]);'].join('\n'));
 const WITHHELD = LINES.length + 1;
 
 function refusedLines(project: string): readonly number[] {
