@@ -27,7 +27,7 @@ import { CONNECTION_FAULTS, explainNeedsFuzz } from '../engine/simulator/connect
 import { count } from '../engine/simulator/show.ts';
 import { checkCounts } from '../engine/fuzzing/check-counts.ts';
 import { savePicture } from './picture.ts';
-import { warnOfEmptyResults, runExclusively } from './test-lifecycle.ts';
+import { refuseEmptyResult, runExclusively } from './test-lifecycle.ts';
 import { Progress } from './progress.ts';
 import { abandonPromise } from './barrier/abandoned-work.ts';
 import { findCounterexample } from '../engine/search/find-counterexample.ts';
@@ -129,7 +129,7 @@ export function modelCheck<P extends Makers, C extends Makers = {}>(
         'Every run ends with a timer running, so eventually was never judged. Raise { timeouts }, or use fuzz.',
       );
     demandSeen(unseen);
-    warnOfEmptyResults(system);
+    refuseEmptyResult(system);
     return { states: explored.states, tried };
   });
 }

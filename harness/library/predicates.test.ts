@@ -35,24 +35,29 @@ test("notesIn has no note for a call's result or rejection", async () => {
 
 type Servers = { a: Server };
 const checkLeaders = (server: Server) => void expect(server.leaders).toEqual([]);
-const WARNING = /Warning: \S*predicates.test.ts:\d+:\d+: \w+\sreturned\sundefined/;
-const NO_WARNING = /^(?!.*Warning)/s;
+const NO_PASS = /\(\S*predicates.test.ts:\d+:\d+\)\sreturned\sundefined/;
 
 test.each([
-  ['a missing value', ({ a }: Servers) => a.leaders[0]?.isReady, WARNING],
+  ['a missing value', ({ a }: Servers) => a.leaders[0]?.isReady],
   [
     'a missing value beside the word expect',
     ({ a: expected }: Servers) => expected.leaders[0]?.isReady,
-    WARNING,
   ],
-  ['nothing, without reading an argument', () => {}, WARNING],
-  ['nothing, from a helper that asserts', ({ a }: Servers) => checkLeaders(a), NO_WARNING],
-])('returning %s', async (_, predicate, expected) => {
+  ['nothing, without reading an argument', () => {}],
+])('returning %s is no pass', async (_, predicate) => {
   for (const name of ['invariant', 'eventually']) {
     const system = { processes: { a: Server, b: Server }, [name]: predicate };
-    await fuzz(system, { budget: 2 });
-    expect(log.mock.lastCall?.[0]).toMatch(expected);
-    await modelCheck(system);
-    expect(log.mock.lastCall?.[0]).toMatch(expected);
+    await expect(fuzz(system, { budget: 2 })).rejects.toThrow(NO_PASS);
+    await expect(modelCheck(system)).rejects.toThrow(NO_PASS);
   }
+});
+
+test('returning nothing from a helper that asserts is a pass', async () => {
+  const system = {
+    processes: { a: Server, b: Server },
+    invariant: ({ a }: Servers) => checkLeaders(a),
+  };
+  await fuzz(system, { budget: 2 });
+  await modelCheck(system);
+  expect(log.mock.lastCall?.[0]).not.toContain('Warning');
 });

@@ -1,7 +1,7 @@
 // What `fuzz` and `modelCheck` both do around their search: wait for their turn, install and remove the hooks into
 // Node, and report the result with its warnings.
-import { takeEmptyResults } from '../engine/system/empty-results.ts';
-import type { AnySystem } from '../engine/system/system.ts';
+import { takeEmptyResult } from '../engine/system/empty-results.ts';
+import { type AnySystem, refuse } from '../engine/system/system.ts';
 import { allowRich } from '../engine/simulator/plain-data.ts';
 import { relativePath, whereIn } from '../engine/simulator/stack.ts';
 import { wrap } from '../engine/text/wrap.ts';
@@ -101,8 +101,8 @@ let preparations: Promise<unknown> = Promise.resolve();
 let callersStack: string | undefined;
 let queue: Promise<unknown> = Promise.resolve();
 
-/** Adds a warning for each check of a passing test that has had nothing to judge. */
-export function warnOfEmptyResults(system: AnySystem): void {
-  for (const { sentence, line = relativePath(whereIn(callersStack)) } of takeEmptyResults(system))
-    warnings.add(`Warning: ${line ? `${line}: ` : ''}${sentence}`);
+/** Fails a test in which nothing broke, if its `invariant` or its `eventually` has judged nothing. */
+export function refuseEmptyResult(system: AnySystem): void {
+  const sentence = takeEmptyResult(system, relativePath(whereIn(callersStack)));
+  if (sentence !== undefined) refuse(sentence);
 }
