@@ -33,7 +33,7 @@ type FindChanges = (...args: unknown[]) => readonly FileChange[];
 const alters: FindChanges = (file) => [{ file, how: 'alters' }];
 const altersSecond: FindChanges = (_, file) => alters(file);
 const altersBoth: FindChanges = (from, to) => [...alters(from), ...alters(to)];
-const makesUniqueFolder: FindChanges = (prefix) => alters(`${prefix}XXXXXX`);
+const makesUnique: FindChanges = (prefix) => alters(`${prefix}XXXXXX`);
 
 function opens(file: unknown, flags: unknown): readonly FileChange[] {
   const { O_APPEND, O_CREAT, O_RDWR, O_TRUNC, O_WRONLY } = fs.constants;
@@ -66,8 +66,9 @@ export const FILE_WRITERS: Readonly<Record<string, FindChanges>> = {
   lutimes: alters,
   // A logger makes its folder first.
   mkdir: (file) => [{ file, how: 'extends' }],
-  mkdtemp: makesUniqueFolder,
-  mkdtempDisposable: makesUniqueFolder,
+  mkdtemp: makesUnique,
+  mkdtempDisposable: makesUnique,
+  mkstemp: makesUnique,
   open: opens,
   readFile: (file, options) => opens(file, Object(options).flag),
   rename: altersBoth,
@@ -173,6 +174,11 @@ function noteOpened(fd: number, [file, flags]: readonly unknown[]): number {
 }
 
 intercept(fs, 'openSync', (_, args, proceed) => noteOpened(proceed() as number, args));
+intercept(fs, 'mkstempSync', (_, __, proceed) => {
+  const made = proceed() as { path: string; fd: number };
+  noteOpened(made.fd, [made.path, 'w+']);
+  return made;
+});
 checkBefore(fs, 'open', (_, args) => {
   const done = args.at(-1);
   if (typeof done !== 'function') return;

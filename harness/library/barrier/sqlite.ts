@@ -59,6 +59,8 @@ if (sqlite) {
       return Reflect.construct(real, args, target);
     },
   });
+  // It's the same class under a second name.
+  if ('Database' in sqlite) sqlite.Database = sqlite.DatabaseSync;
   syncBuiltinESMExports();
 }
 

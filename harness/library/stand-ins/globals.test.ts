@@ -10,7 +10,7 @@ const UNAVOIDABLE = [
   // Tools that mock Date swap the native class and the stand-in, and a date's constructor has to follow.
   /^Date\.prototype\.constructor: hasGetter /,
   // Only a proxy can stand in for a class, and newer versions of Node say so when they print the class itself.
-  /^\S*(Date|File|[cC]ompressionStream|WebSocket|DatabaseSync)(\.prototype\.constructor)?: printed is Proxy\(/,
+  /^\S*(Date|File|[cC]ompressionStream|WebSocket|Database|DatabaseSync)(\.prototype\.constructor)?: printed is Proxy\(/,
   // A stand-in that was `async` itself would add microtasks, and so change the order of a process's callbacks.
   /: printed is \[Function: \w+\] Async(Generator)?Function,/,
   // The global timers also have the engine's guard. Under Jest, they belong to one test file, whereas node:timers is shared.
