@@ -39,4 +39,4 @@ async function needsSources(importer: string): Promise<boolean> {
 }
 
 /** The sources that are replaced. The authors' tools in dev/ aren't, because they import files that aren't compiled. */
-const PRODUCT = /^(harness\/(?!dev\/)|exercises\/shared\/).*\.[jt]s$/;
+const PRODUCT = /^harness\/(?!dev\/).*\.[jt]s$/;
