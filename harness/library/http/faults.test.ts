@@ -40,7 +40,7 @@ async function outcomes(
       calls: { client: { run: [undefined] } },
       faults,
       eventually: ({ server }, [first]) =>
-        first?.result !== undefined && void seen.add(`${first.result} ${server.begun}`),
+        first?.result !== undefined && seen.add(`${first.result} ${server.begun}`).size > 0,
     },
     faults.length > 0 ? { runs: 150 } : { runs: 1, storms: 0, durationMs: 400_000 },
   );
