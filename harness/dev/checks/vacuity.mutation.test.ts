@@ -88,7 +88,7 @@ const SLIPS: readonly (readonly [what: string, from: string, to: string, words: 
   ['a situation in 0%', "replaced': 10", "replaced': 0", '0%'],
   ['no runs', 'points: 50 },\n  given', 'runs: 0 },\n  given', 'no run at all'],
   ['a second id', END, "h.example('newest-price', '', {}, () => {});", 'same id'],
-  ['a verdict that is returned', "if (history.all('note').length > 1) covered('a price was replaced');", "covered('a price was replaced'); return !history;", 'true or false'],
+  ['a verdict that is returned', "if (history.all('note').length > 1) covered('a price was replaced');", "covered('a price was replaced'); return !!history;", 'true or false'],
   ['a schedule that is not played', ...script("prices.schedule('');"), 'never played'],
   ['a simulation that is not run', ...script(`h.simulate({ ${WORLD} });`), 'never runs'],
   ['an assertion in an empty loop', ...script('for (const each of []) expect(each).toBe(1);'), 'this assertion'],

@@ -35,7 +35,7 @@ export function attemptsFolder(from: string, workingFolder: string): string {
   if (place !== undefined) return place.folder ?? folderFor(path, [[place.exercise, path]]);
   if (isFolder) return folderFor(path, looseAttemptsIn(path));
   throw new UserError(
-    `${basename(path)} isn't a folder, and isn't named like an exercise's file, such as lamport-clock.ts.`,
+    `${basename(path)} isn't a folder, and isn't named like an exercise's file, such as lamport-clock.ts. If it's an answer, give it that name.`,
     nextCommand(),
   );
 }

@@ -1,6 +1,6 @@
 // Files that come without their exercise's folder, or in a ZIP, are copied into a temporary folder of attempts. That
 // folder is gone when the command ends, so messages and stored failures have to name the originals.
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { save } from '../system/save.ts';
 import { makeTemporaryFolder } from '../system/temporary-folder.ts';
 
@@ -23,9 +23,12 @@ export function copyAttempts(source: string, attempts: readonly AttemptToCopy[])
   return folder;
 }
 
-/** What a folder of attempts, or a file in it, was copied from. Any other path is its own original. */
+/**
+ * What a folder of attempts, or a file in it, was copied from. For a file that such a folder lacks, it's the folder's
+ * original. Any other path is its own original.
+ */
 export function originalOf(path: string): string {
-  return originals.get(path) ?? path;
+  return originals.get(path) ?? originals.get(dirname(dirname(path))) ?? path;
 }
 
 const originals = new Map<string, string>();

@@ -25,6 +25,11 @@ export function formatPath(typed: string): string {
   return quotePath(near.length <= path.length ? near : path);
 }
 
+/** The `--from` for a suggested command, which has to look at the same code as this one. */
+export function fromFlag(from: string | undefined): string {
+  return from === undefined ? '' : ` -- --from ${formatPath(from)}`;
+}
+
 /**
  * The file or folder that somebody means, if it exists. They may type it in any case, and with either kind of
  * slash. There may also be none left: bash turns `..\ada\exercises` into `..adaexercises`.

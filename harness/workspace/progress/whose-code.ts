@@ -1,11 +1,14 @@
+import { hash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { withoutMarks } from '../../teaching/attempt/stub-marks.ts';
 import { type Exercise } from '../exercises/catalog.ts';
 import { solutionOf } from '../exercises/solution.ts';
 import { stubInGit } from '../exercises/stub-in-git.ts';
 import { committedVersionsOf } from '../exercises/earlier-versions.ts';
+import { remember, rememberedJson } from '../system/state-dir.ts';
+import { tryToGet } from '../system/try-to-get.ts';
 
-export type Whose = 'your code' | 'our solution' | 'the stub';
+export type Whose = 'your code' | 'our solution' | 'the stub' | 'code from elsewhere';
 
 /** What a copy of an exercise's file holds. With any change, or in doubt, it's the attendee's. */
 export function whoseCode({
@@ -27,7 +30,23 @@ export function whoseCode({
   };
   if (isOneOf(() => [solutionOf(exercise)])) return 'our solution';
   if (isOneOf(() => [stubInGit(exercise, '')])) return 'the stub';
-  return isOneOf(() => earlierSolutions(exercise)) ? 'our solution' : 'your code';
+  if (isOneOf(() => earlierSolutions(exercise))) return 'our solution';
+  const isTaken = tryToGet(() => taken().includes(digestOf(readFileSync(path, 'utf8'))));
+  return isTaken ? 'code from elsewhere' : 'your code';
+}
+
+/** Remembers code that `restore --from` puts in place, so that a later copy of it isn't taken for the user's own work. */
+export function rememberTaken(code: string): void {
+  remember(TAKEN, JSON.stringify([...new Set([...taken(), digestOf(code)])]));
+}
+
+function taken(): readonly string[] {
+  const digests = rememberedJson<unknown>(TAKEN);
+  return Array.isArray(digests) ? digests : [];
+}
+
+function digestOf(code: string): string {
+  return hash('sha256', unix(code));
 }
 
 /** An update may have changed the solution since `catch-up` put it in place. */
@@ -38,3 +57,5 @@ function earlierSolutions({ solution }: Exercise): readonly string[] {
 function unix(text: string): string {
   return text.replaceAll('\r\n', '\n');
 }
+
+const TAKEN = 'taken-code.json';

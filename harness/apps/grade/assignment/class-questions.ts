@@ -45,7 +45,7 @@ export function askAboutGaps(
   const question = {
     key: questionKey([WITHOUT, ...labels]),
     heading: 'Missing exercises',
-    text: `${lacks.join(' ')} A download may only have a student's last attempt, so look at their earlier ones on the platform, and add what you find to hand-ins/. Answer A if the rest should earn no points.`,
+    text: `${lacks.join(' ')} A download may only have a student's last attempt, so look at their earlier ones on the platform, and add what you find to hand-ins/. If an exercise is still missing then, answer A to give it no points.`,
     candidate: `A: ${WITHOUT}${labels.join('; ')}`,
     withholds: gaps.map(({ person }) => person.checkout),
   };

@@ -111,8 +111,19 @@ test("a stored failure names the file that was sent, and that file can be made o
   kata.write(join(quorum.folder, quorum.file), `${stub}// My own work\n`);
   await kata.told('restore', '00', '--from', wrong);
   expect(kata.read(quorum.folder, quorum.file)).toBe(readFileSync(wrong, 'utf8'));
+  // The next student's file makes a copy of this one, which is newer than the user's own.
+  save(wrong, `${readFileSync(wrong, 'utf8')}// Ben\n`);
+  expect((await kata.told('restore', '00', '--from', wrong)).said).toContain('from elsewhere');
   await kata.told('restore', '00');
   expect(kata.read(quorum.folder, quorum.file)).toContain('// My own work');
+});
+
+test.for(['test', 'lab', 'live'])('%s says which answers were sent instead', async (command) => {
+  const sent = join(makeTemporaryFolder(), quorum.file);
+  save(sent, readFileSync(fileOf('00')));
+  const { said } = await kata.told(command, '11', '--from', sent);
+  expect(said).toContain(`${quorum.file} has no answer to 11, only to 00.`);
+  expect(said).not.toContain(join(findExercise('11').id, findExercise('11').file));
 });
 
 test.skipIf(lacksChromium)(
