@@ -46,7 +46,7 @@ test('no outage has an error', () => {
 test.each([
   "this.votedfor = from;\nthis.disk.sync();\nthis.send(from, { type: 'Vote' });",
   'this.log[0].toFixed();\nconst twice = (n) => 2 * n;\nstatus = 1;',
-  "console.log(structuredClone(Buffer.from('a')), Map.groupBy([1], String));\nMath.sumPrecise([1]);",
+  "console.log(structuredClone(Buffer.from('a')), Map.groupBy([1], String));\nArray.fromAsync([1]);",
   'this.votedfor = (;',
 ])('the errors are those of tsc: %j', async (lines) => {
   const [code] = withLine(lines);
