@@ -39,7 +39,8 @@ export function parseAddress(
 ): PageLocation {
   const text = hash.slice(1);
   if (HOME_SECTIONS.has(text)) return { kind: 'home', section: text };
-  if (guides.includes(text)) return { kind: 'guide', path: text };
+  const guide = FORMER_GUIDES.get(text) ?? text;
+  if (guides.includes(guide)) return { kind: 'guide', path: guide };
   const [route = '', link] = text.split('=');
   const [name = '', stageName = '', ...path] = route.split('/');
   // An exercise may have got another number since a link was made. The link's code then tells where it belongs.
@@ -80,3 +81,10 @@ export const WHAT_IF = 'what-if';
 export const WITHOUT_RUN = 'anew';
 /** The end of a path in Lab that has it run the visitor's own code. */
 export const MY_CODE = 'mine';
+
+/** People have stored links to the guides at these paths. */
+const FORMER_GUIDES = new Map([
+  ['exercises/PROCESS.md', 'docs/process.md'],
+  ['exercises/PROPERTY-TEST.md', 'docs/property-test.md'],
+  ['docs/system-model.md', 'docs/process.md'],
+]);

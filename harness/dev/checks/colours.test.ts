@@ -9,9 +9,8 @@ const TOKENS = 'harness/web/colours.css';
 
 /** The files that may have colours of their own, and why. */
 const EXCEPTIONS = {
-  'harness/apps/lab/svg.ts': "A lab's chart is a file for a report, which is always on white.",
   'harness/engine/counterexample/charts/canvas.ts':
-    "It writes the ground and the text of a lab's chart.",
+    "A lab's chart is a file for a report, which is always on white.",
   'slides/player/get-the-kata.ts': 'Some cameras only read a QR code that is black on white.',
 };
 

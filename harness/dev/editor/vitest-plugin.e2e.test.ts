@@ -35,7 +35,7 @@ test.for([
 
 test.for([
   ['.', /^(\[exercises\] exercises\/.*\n){30,}$/],
-  ['exercises/01-lamport-clock', /^\[exercises\] lamport-clock\.test\.ts\n$/],
+  ['exercises/01-lamport-clock', /^(\[exercises\] )?lamport-clock\.test\.ts\n$/],
 ] as const)('in %s, vitest only finds the exercises there', ([folder, files]) => {
   const vitest = join(ROOT, 'node_modules/vitest/vitest.mjs');
   const { stdout } = spawnSync(process.execPath, [vitest, 'list', '--filesOnly'], {

@@ -19,7 +19,7 @@ export const billing: PlantedProtocol<Bug> = {
       calls: { shop: { pay: ['tea', 'cake'] } },
       faults: ALL_BUT_CLOCK.filter((fault) => fault !== 'duplicate'),
       mayReject: ({ name, message }) =>
-        message === 'fetch failed' || name === 'TimeoutError' || name === 'HTTPError',
+        message === 'fetch failed' || ['NetworkError', 'TimeoutError', 'HTTPError'].includes(name),
       invariant: ({ db }) =>
         new Set(db.charges.map(({ order }) => order)).size === db.charges.length || 'charged twice',
       eventually: ({ shop, db }) =>

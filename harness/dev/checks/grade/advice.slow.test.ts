@@ -10,6 +10,8 @@ vi.mock('../../../apps/grade/feedback/feedback.ts', () => import('./stubs.ts'));
 vi.mock('../../../workspace/runner/sandbox.ts', async (original) => ({
   ...(await original<object>()),
   sandbox: async () => protection,
+  // All runs here count as one command, which would only name it once.
+  nameProtection: (_: unknown, say: (text: string) => void) => say(protection.sentences),
 }));
 
 let course: CourseFolder;

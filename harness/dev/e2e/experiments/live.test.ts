@@ -31,6 +31,7 @@ function started(...args: readonly string[]) {
       env: {
         ...outsideOfVitest(),
         NO_COLOR: '1',
+        INIT_CWD: kata.root,
         ...temporaryIn(disks),
       },
       stdio: ['ignore', 'pipe', 'pipe'],
