@@ -65,7 +65,7 @@ export async function runAsked(
 ): Promise<AskedRun> {
   const place = query === undefined || query === 'all' ? undefined : placeNamed(query);
   const typed = options.from ?? (place?.isOurs === false ? place.path : undefined);
-  const from = askedFolder(typed);
+  const from = await askedFolder(typed);
   const source = typed === undefined ? undefined : typedPath(typed, workingDirectory());
   const { chosen, missing = [] } = choose(place?.exercise.id ?? query, from);
   const id = chosen.length === 1 ? await resolveLevel(chosen[0]!, options.only) : options.only;

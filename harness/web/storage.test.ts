@@ -1,4 +1,5 @@
 import { afterEach, expect, test, vi } from 'vitest';
+import * as v from 'valibot';
 import {
   findOtherCourses,
   forgetOtherProjectors,
@@ -25,12 +26,14 @@ test('a store has only the keys with its prefix', () => {
   const store = new PrefixedStorage('kata:');
   store.setJson('best', [2]);
   expect({ ...entries }).toEqual({ 'room:/a': '1', 'kata:best': '[2]' });
-  expect([store.names(), store.getJson('best')]).toEqual([['best'], [2]]);
+  expect([store.names(), store.getJson('best', v.array(v.number()))]).toEqual([['best'], [2]]);
 });
 
-test('what is missing, null or cut off has no value', () => {
+test('what is missing, cut off or of another type has no value', () => {
   stubStorage({ left: 'null', torn: '{"bugs' });
-  const values = ['missing', 'left', 'torn'].map((name) => new PrefixedStorage('').getJson(name));
+  const values = ['missing', 'left', 'torn'].map((name) =>
+    new PrefixedStorage('').getJson(name, v.object({})),
+  );
   expect(values).toEqual([undefined, undefined, undefined]);
 });
 

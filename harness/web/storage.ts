@@ -1,3 +1,6 @@
+import type { GenericSchema, InferOutput } from 'valibot';
+import { parseJson } from '../teaching/attempt/parse-json.ts';
+
 /**
  * The part of `localStorage` whose keys begin with a prefix. If the browser is full or refuses, as in some private
  * windows, the values stay in memory until the page is closed.
@@ -73,13 +76,12 @@ export class PrefixedStorage {
     this.#unsaved.set(name, text);
   }
 
-  /** Undefined if it's missing, null, or not JSON. Nothing checks its type. */
-  getJson<Value>(name: string): Value | undefined {
-    try {
-      return (JSON.parse(this.get(name) ?? 'null') as Value | null) ?? undefined;
-    } catch {
-      return undefined;
-    }
+  /** Undefined if it's missing, or doesn't fit the schema. */
+  getJson<Schema extends GenericSchema>(
+    name: string,
+    schema: Schema,
+  ): InferOutput<Schema> | undefined {
+    return parseJson(this.get(name) ?? '', schema).value;
   }
 
   setJson(name: string, value: unknown): void {

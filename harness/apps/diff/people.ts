@@ -12,17 +12,17 @@ import { checkoutsIn, type FoundCheckouts } from '../grade/hand-ins/checkouts.ts
  *
  * @throws UserError if the name fits nobody, or several people
  */
-export function peopleIn(
+export async function peopleIn(
   typed: string,
   exercise: Exercise,
   name: string | undefined,
-): Pick<FoundCheckouts, 'checkouts' | 'leftOut'> {
+): Promise<Pick<FoundCheckouts, 'checkouts' | 'leftOut'>> {
   // A ZIP may have a whole class in it.
   const folder =
-    name === undefined && !ARCHIVE.test(typed) ? folderWith(exercise, typed) : undefined;
+    name === undefined && !ARCHIVE.test(typed) ? await folderWith(exercise, typed) : undefined;
   if (folder !== undefined)
     return { checkouts: [{ checkout: typed, name: typed, folder }], leftOut: [] };
-  const found = checkoutsIn(typed);
+  const found = await checkoutsIn(typed);
   const all = found.checkouts;
   if (name === undefined || (all.length === 1 && all[0]?.folder instanceof UserError)) return found;
   const bare = (text: string) => text.normalize().toLowerCase();
@@ -43,9 +43,9 @@ export function peopleIn(
  * The folder of attempts that `typed` names, if it has one for this exercise. Such a checkout counts as one person,
  * whatever copies they keep in it.
  */
-function folderWith(exercise: Exercise, typed: string): string | undefined {
+async function folderWith(exercise: Exercise, typed: string): Promise<string | undefined> {
   try {
-    const folder = attemptsFolder(typed, workingDirectory());
+    const folder = await attemptsFolder(typed, workingDirectory());
     return existsSync(attemptIn(folder, exercise)) ? folder : undefined;
   } catch (error) {
     if (error instanceof UserError) return undefined;

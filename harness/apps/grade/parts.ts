@@ -1,10 +1,13 @@
 import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { InvalidArgumentError } from 'commander';
-import { savedText } from '../../teaching/attempt/saved-text.ts';
+import * as v from 'valibot';
 import { workingDirectory } from '../../workspace/exercises/typed-path.ts';
 import { UserError } from '../../base/user-error.js';
-import type { Graded } from './judging/grade-checkout.ts';
+import type { ExerciseGrade, Graded } from './judging/grade-checkout.ts';
+import { type CheckedJson, parseJson, WholeNumber } from '../../teaching/attempt/parse-json.ts';
+import { tryToGet } from '../../workspace/system/try-to-get.ts';
+import { exactText } from '../../workspace/system/exact-text.ts';
 
 // Sharding: several machines each grade a part of a class (--part 3/20) and save their results with --json. One run
 // then reads those files, and joins them.
@@ -43,10 +46,10 @@ export function selectPart<Item>(
  */
 export function joinResults(files: readonly string[]): Results {
   const read = files.map(resultsIn);
-  const all = read.filter((each) => each !== undefined);
-  const lost = files
-    .filter((_, i) => read[i] === undefined)
-    .map((file) => `${file} isn't what npm run grade prints with --json.`);
+  const all = read.flatMap(({ value }) => value ?? []);
+  const lost = read.flatMap(({ fault }, i) =>
+    fault ? `${files[i]} isn't what npm run grade prints with --json: ${fault}.` : [],
+  );
   if (all.length === 0) throw new UserError(lost[0] as string, AGAIN);
   const of = Math.max(...all.map(({ part }) => part?.of ?? 0));
   for (let nth = 1; nth <= of; nth++) {
@@ -77,14 +80,10 @@ export function joinResults(files: readonly string[]): Results {
 }
 
 /** PowerShell saves UTF-16 or a byte order mark, and without `-s`, npm prints its own lines first. */
-function resultsIn(file: string): Results | undefined {
-  try {
-    const text = savedText(readFileSync(resolve(workingDirectory(), file)));
-    const results = JSON.parse(text.replace(/^(?:>.*\n|\n)+/, '')) as Results;
-    return results.checkouts.every((it) => Array.isArray(it.exercises)) ? results : undefined;
-  } catch {
-    return undefined;
-  }
+function resultsIn(file: string): CheckedJson<Results> {
+  const bytes = tryToGet(() => readFileSync(resolve(workingDirectory(), file)));
+  const text = bytes ? exactText(bytes, file) : '';
+  return parseJson(text.replace(/^(?:>.*\n|\n)+/, ''), PrintedResults) as CheckedJson<Results>;
 }
 
 /** As JSON, on Windows in ASCII: PowerShell reads a program's output in the console's code page, which would garble names. */
@@ -93,5 +92,20 @@ export function resultsText(results: Results): string {
   const escaped = (it: string) => `\\u${it.charCodeAt(0).toString(16).padStart(4, '0')}`;
   return process.platform === 'win32' ? text.replaceAll(/[\u0080-\uFFFF]/g, escaped) : text;
 }
+
+/** The fields that decide a mark are checked. The others are only shown, and differ between releases. */
+export const PrintedGrade = v.looseObject({
+  id: v.string(),
+  points: v.number(),
+  of: v.number(),
+  guarantees: v.array(v.looseObject({})),
+}) as v.GenericSchema<unknown, unknown> as v.GenericSchema<ExerciseGrade>;
+
+const PrintedResults = v.object({
+  checkouts: v.array(v.looseObject({ checkout: v.string(), exercises: v.array(PrintedGrade) })),
+  leftOut: v.optional(v.array(v.string())),
+  isIncomplete: v.optional(v.boolean()),
+  part: v.optional(v.object({ nth: WholeNumber, of: WholeNumber })),
+});
 
 const AGAIN = 'npm -s run grade ../room -- --json';

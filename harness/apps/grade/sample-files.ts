@@ -1,17 +1,20 @@
 // Makes the archives and folders that the tests of grading hand in.
 import { join } from 'node:path';
-import AdmZip from 'adm-zip';
 import { save } from '../../workspace/system/save.ts';
 import { makeTemporaryFolder } from '../../workspace/system/temporary-folder.ts';
+import { readZip, writeZip } from '../../teaching/attempt/zip.ts';
 
 export type SampleFiles = Readonly<Record<string, string | Uint8Array>>;
 
-export function zip(files: SampleFiles): Buffer {
-  const archive = new AdmZip();
-  // `addFile` would tidy the names up.
-  for (const [nth, [name, data]] of Object.entries(files).entries())
-    archive.addFile(String(nth), Buffer.from(data)).entryName = name;
-  return archive.toBuffer();
+export async function zip(files: SampleFiles): Promise<Buffer> {
+  return Buffer.from(await (await writeZip(Object.entries(files))).arrayBuffer());
+}
+
+/** The files in a ZIP, by their paths. */
+export async function unzip(bytes: Uint8Array): Promise<Record<string, Buffer>> {
+  const entries = await readZip(new Blob([new Uint8Array(bytes)]), Infinity);
+  const files = entries.map(async ({ name, read }) => [name, Buffer.from(await read())]);
+  return Object.fromEntries(await Promise.all(files));
 }
 
 export function folderWith(files: SampleFiles): string {

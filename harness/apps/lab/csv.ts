@@ -1,4 +1,4 @@
-import { formatCsv } from '../../engine/text/csv.ts';
+import { formatCsv } from '../../workspace/system/csv.ts';
 import type { Result } from '../../teaching/lab/tables.ts';
 
 /**

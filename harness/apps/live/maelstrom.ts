@@ -4,6 +4,7 @@
 import { randomInt } from 'node:crypto';
 import { basename } from 'node:path';
 import { createInterface } from 'node:readline';
+import * as v from 'valibot';
 import { loadExports } from '../../teaching/attempt/load-exports.ts';
 import type { Happened } from '../../teaching/scripted/invariants.ts';
 import { type Ending, endingIn } from '../../teaching/scripted/client-notes.ts';
@@ -14,20 +15,18 @@ import { sentToNobody } from '../../engine/simulator/process-names.ts';
 import { findExercise } from '../../workspace/exercises/catalog.ts';
 import { loadAttempt } from '../../workspace/exercises/load-attempt.ts';
 import { troubleOf } from '../../workspace/runner/trouble.ts';
+import { parseJson } from '../../teaching/attempt/parse-json.ts';
 
 /** A line on stdin or stdout. */
-export interface MaelstromEnvelope {
-  readonly src: string;
-  readonly dest: string;
-  readonly body: MaelstromBody;
-}
+export type MaelstromBody = v.InferOutput<typeof MaelstromBody>;
+const MaelstromBody = v.looseObject({
+  type: v.string(),
+  msg_id: v.optional(v.number()),
+  in_reply_to: v.optional(v.number()),
+});
 
-export interface MaelstromBody {
-  readonly type: string;
-  readonly msg_id?: number | undefined;
-  readonly in_reply_to?: number | undefined;
-  readonly [field: string]: unknown;
-}
+export type MaelstromEnvelope = v.InferOutput<typeof MaelstromEnvelope>;
+const MaelstromEnvelope = v.object({ src: v.string(), dest: v.string(), body: MaelstromBody });
 
 /** What exercise 03 exports. */
 interface Attempt {
@@ -48,7 +47,11 @@ export async function playNode(): Promise<void> {
   const exported = await loadExports(async () => loaded, names, basename(path));
   const node = new MaelstromNode(exported as unknown as Attempt);
   createInterface({ input: process.stdin })
-    .on('line', (line) => node.receive(JSON.parse(line) as MaelstromEnvelope))
+    .on('line', (line) => {
+      const { value, fault } = parseJson(line, MaelstromEnvelope);
+      if (fault === undefined) node.receive(value);
+      else process.stderr.write(`A line is no message of Maelstrom's: ${fault}.\n`);
+    })
     .on('close', () => process.exit());
 }
 

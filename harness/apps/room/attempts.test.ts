@@ -52,7 +52,7 @@ function stateOf(code: CodeFiles): string {
 }
 
 const readRows = () => readFileSync(join(folder, 'room.csv'), 'utf8').split('\n').slice(1, -1);
-const listGraded = () => checkoutsIn(folder).checkouts.map(({ name }) => name);
+const listGraded = async () => (await checkoutsIn(folder)).checkouts.map(({ name }) => name);
 const first = { [quorum.id]: 'const size = 1;' };
 
 describe('a hand-in', () => {
@@ -125,13 +125,13 @@ describe('a hand-in', () => {
 });
 
 describe('a name', () => {
-  test('that is corrected reaches the folder, room.csv and the grades, with all points', () => {
+  test('that is corrected reaches the folder, room.csv and the grades, with all points', async () => {
     report('Bbo', first, { points: 100 });
     handIn('Bbo', first, { exercise: clock.id, points: 20 });
     report('Bob', first, { exercise: clock.id });
     expect(readdirSync(folder).toSorted()).toEqual(['p01-bob', 'room.csv', 'room.json']);
     expect(readRows()).toEqual(['"Bob","p01-bob",100,20']);
-    expect(listGraded()).toEqual(['Bob']);
+    expect(await listGraded()).toEqual(['Bob']);
     expect(stateOf(first)).toBe('up to date');
   });
 
@@ -142,12 +142,12 @@ describe('a name', () => {
     expect(readRows()).toEqual(['"Bob","",10,""']);
   });
 
-  test("stays if its owner comes back without one, and can't be taken once they've left", () => {
+  test("stays if its owner comes back without one, and can't be taken once they've left", async () => {
     handIn('Ada', first);
     handIn('Eve', first, { key: 'other' });
     report('', first);
     report('Ada', first, { key: 'other' });
-    expect(listGraded()).toEqual(['Ada', 'Ada (p02)']);
+    expect(await listGraded()).toEqual(['Ada', 'Ada (p02)']);
   });
 
   test.each([
@@ -156,11 +156,14 @@ describe('a name', () => {
     ['=1+1', `"'=1+1","p01-1-1"`],
     ['"Ada";@home', `"""Ada"";'@home","p01-ada-home"`],
     ['🙂', '"🙂","p01"'],
-  ])('such as %s is escaped in room.csv and as a folder, and graded as typed', (name, cells) => {
-    handIn(name, first);
-    expect(readRows()).toEqual([`${cells},"",""`]);
-    expect(listGraded()).toEqual([name]);
-  });
+  ])(
+    'such as %s is escaped in room.csv and as a folder, and graded as typed',
+    async (name, cells) => {
+      handIn(name, first);
+      expect(readRows()).toEqual([`${cells},"",""`]);
+      expect(await listGraded()).toEqual([name]);
+    },
+  );
 });
 
 describe('a collection of version 0.15.0', () => {
@@ -188,12 +191,19 @@ describe('a collection of version 0.15.0', () => {
     ]);
   });
 
-  test("counts an empty hand-in as missing, on the instructor's page and in the grades", () => {
+  test("counts an empty hand-in as missing, on the instructor's page and in the grades", async () => {
     expect(attempts.tally()).toEqual({ upToDate: 1, older: [], missing: ['Cleo', 'Hal'] });
     const nothing = { folder: { message: 'not handed in' } };
-    expect(checkoutsIn(folder)).toMatchObject({
+    expect(await checkoutsIn(folder)).toMatchObject({
       checkouts: [{ name: 'Bbo' }, { name: 'Hal', ...nothing }, { name: 'Cleo', ...nothing }],
       leftOut: [],
     });
   });
+});
+
+test("a damaged list is named with its field, and nobody's folder is given away", () => {
+  handIn('Ada', first);
+  const list = join(folder, 'room.json');
+  save(list, readFileSync(list, 'utf8').replace('"folder"', '"foldr"'));
+  expect(startRoom).toThrow("room.json is damaged: 'folder' in entry 1 of 'people' is missing.");
 });

@@ -4,7 +4,7 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync } from 'node:fs';
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
-import { spreadsheet } from '../../engine/text/csv.ts';
+import { spreadsheet } from '../../workspace/system/csv.ts';
 import { blankOf } from '../../workspace/exercises/blank.ts';
 import type { Exercise } from '../../workspace/exercises/catalog.ts';
 import { unwrittenStub } from '../../workspace/exercises/stub-in-git.ts';
@@ -15,14 +15,17 @@ import {
   type Collected,
   type Collection,
   COLLECTION,
-  collectionIn,
+  readCollection,
   TABLE,
 } from './collection.ts';
 import { digestFiles, digestHandedInFile, listChanged } from './hand-in.ts';
 import type { CollectionTally } from './overview.ts';
 import type { CodeDigests, HandedIn } from './report.ts';
-import { MAX_PEOPLE, type Person, type Room } from './room.ts';
+import { type Person, type Room } from './room.ts';
 import { compareNames } from './typed-name.ts';
+import { LIMITS } from '../../teaching/attempt/limits.ts';
+import { UserError } from '../../base/user-error.js';
+import { visible } from '../../workspace/terminal/visible.ts';
 
 /** The attempts of a room: a folder for each person who handed theirs in, and a table of everybody. */
 export class Attempts {
@@ -36,11 +39,18 @@ export class Attempts {
   /** The digests of an exercise's stub and its blank class, by its id. */
   readonly #starts: ReadonlyMap<string, readonly string[]>;
 
-  /** If the folder has attempts from earlier, the collection goes on with those. */
+  /** If the folder has attempts from earlier, the collection goes on with those. @throws UserError if its list is damaged */
   constructor(room: Room, folder: string) {
     [this.#room, this.folder] = [room, folder];
     this.#starts = new Map([...room.tasks].map(([id, task]) => [id, digestStarts(task)]));
-    const { people = [], absent = [] } = collectionIn(folder) ?? {};
+    const { value, fault } = readCollection(folder) ?? {};
+    // Without the list, the next person would get the folder of somebody who has handed in before.
+    if (fault !== undefined)
+      throw new UserError(
+        visible(`${join(folder, COLLECTION)} is damaged: ${fault}.`),
+        'mend that file or move its folder away, and run this again',
+      );
+    const { people = [], absent = [] } = value ?? {};
     this.#people = new Map(people.map((each) => [each.who, each]));
     this.#absent = new Map(absent.flatMap((each) => (each.who ? [[each.who, each]] : [])));
   }
@@ -82,7 +92,7 @@ export class Attempts {
     if (known === undefined) {
       const listed = this.#absent.get(who);
       const isListed = isDeepStrictEqual(listed, { who, name, points: person.points });
-      if (!isListed && (listed || this.#absent.size < MAX_PEOPLE)) this.saveLists();
+      if (!isListed && (listed || this.#absent.size < LIMITS.roomPeople)) this.saveLists();
       return;
     }
     // Somebody who comes back without a name hasn't corrected it, and the instructor has to know whose files these are.
@@ -106,7 +116,7 @@ export class Attempts {
    */
   save({ files, tooLong }: HandedIn, person: Person): boolean {
     const { who, name, points } = person;
-    if (!this.#people.has(who) && this.#people.size >= MAX_PEOPLE) return false;
+    if (!this.#people.has(who) && this.#people.size >= LIMITS.roomPeople) return false;
     const known = this.#people.get(who) ?? this.#newcomer(who, name);
     const startedOver = this.#listStartedOver(person, digestFiles(files));
     this.#digests.delete(known.folder);

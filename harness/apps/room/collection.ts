@@ -1,51 +1,51 @@
 // What a folder of collected attempts says about itself. attempts.ts writes it, and `npm run grade` reads it.
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { removeFormulaGuards } from '../../engine/text/csv.ts';
-import type { AttendeeProgress } from './progress.ts';
+import * as v from 'valibot';
+import { removeFormulaGuards } from '../../workspace/system/csv.ts';
+import { type CheckedJson, listOf, parseJson } from '../../teaching/attempt/parse-json.ts';
+import { savedText } from '../../teaching/attempt/saved-text.ts';
+import { tryToGet } from '../../workspace/system/try-to-get.ts';
+
+export type Absent = v.InferOutput<typeof Absent>;
+const Absent = v.object({
+  /** A digest of the person's secret key. The key itself isn't stored, because the folder may be passed on. */
+  who: v.optional(v.string(), ''),
+  name: v.string(),
+  /** The points that their own laptop counted, by exercise. */
+  points: v.optional(v.record(v.string(), v.number()), {}),
+});
+
+export type Collected = v.InferOutput<typeof Collected>;
+const Collected = v.object({
+  ...Absent.entries,
+  folder: v.pipe(v.string(), v.regex(/^p\d/)),
+  /** Whether the folder has the code that their laptop had when the room last heard of it. */
+  isDone: v.optional(v.boolean(), false),
+  /** The files that were too long to send when this person last handed in. */
+  tooLong: v.optional(listOf(v.string())),
+});
 
 /** The contents of the file `COLLECTION`. */
-export interface Collection {
+export type Collection = v.InferOutput<typeof Collection> & { readonly absent: readonly Absent[] };
+const Collection = v.object({
   /** The exercises for which the clock ran. */
-  readonly taught: readonly string[];
-  readonly people: readonly Collected[];
+  taught: listOf(v.string()),
+  people: listOf(Collected),
   /** Who was in the room while the instructor collected, and has handed in nothing. */
-  readonly absent: readonly Absent[];
-}
-
-export type Absent = Pick<Collected, 'who' | 'name' | 'points'>;
-
-export interface Collected {
-  /** A digest of the person's secret key. The key itself isn't stored, because the folder may be passed on. */
-  readonly who: string;
-  readonly name: string;
-  readonly folder: string;
-  readonly points: AttendeeProgress['points'];
-  /** Whether the folder has the code that their laptop had when the room last heard of it. */
-  readonly isDone: boolean;
-  /** The files that were too long to send when this person last handed in. */
-  readonly tooLong?: readonly string[];
-}
+  absent: v.optional(listOf(Absent)),
+});
 
 export const COLLECTION = 'room.json';
 export const TABLE = 'room.csv';
 
-/** Reads a folder's room.json. Returns undefined if that file is missing or damaged. */
-export function collectionIn(folder: string): Collection | undefined {
-  try {
-    const read = JSON.parse(readFileSync(join(folder, COLLECTION), 'utf8')) as Collection;
-    const { taught, people, absent = absentInTable(folder) } = read;
-    const names = [...people, ...absent].map(({ name }) => name);
-    const paths = people.flatMap((each) => [each.folder, ...(each.tooLong ?? [])]);
-    const isOurs = people.every((each) => /^p\d/.test(each.folder));
-    return isOurs &&
-      Array.isArray(taught) &&
-      [...taught, ...names, ...paths].every((each) => typeof each === 'string')
-      ? { taught, people, absent }
-      : undefined;
-  } catch {
-    return undefined;
-  }
+/** Reads a folder's room.json, or says what's wrong with it. Undefined if there's no such file. */
+export function readCollection(folder: string): CheckedJson<Collection> | undefined {
+  const text = tryToGet(() => savedText(readFileSync(join(folder, COLLECTION))));
+  if (text === undefined) return undefined;
+  const { value, fault } = parseJson(text, Collection);
+  if (fault !== undefined) return { fault };
+  return { value: { ...value, absent: value.absent ?? absentInTable(folder) } };
 }
 
 /** The people who handed in nothing. Older releases list them only in room.csv, as rows without a folder. */

@@ -1,5 +1,6 @@
 // The routes of the instructor's page, the "desk". Only this machine can reach their server, and they're all below a
 // secret path. They alone have the notes, people's names and code, and a way to steer the day.
+import * as v from 'valibot';
 import { HERE } from '../../workspace/system/localhost.ts';
 import { asRouted } from './address.ts';
 import { reviewShownCode } from './code/review-shown-code.ts';
@@ -51,8 +52,8 @@ export function serveDesk({
     if (isCrossOrigin && !typed.startsWith('GET ')) return text(403, OTHER_ORIGIN);
     const { secret, room, games } = current();
     const asked = asRouted(typed, secret);
-    const readJson = async () => JSON.parse(await body(MAX_BODY)) as unknown;
-    const readName = async () => ((await readJson()) as { name: string }).name;
+    const readJson = async (): Promise<unknown> => JSON.parse(await body(MAX_BODY));
+    const readName = async () => v.parse(v.object({ name: v.string() }), await readJson()).name;
     switch (asked) {
       case `GET /${secret}`:
         return replyOrRedirect(PAGES.instructor, typed, asked);

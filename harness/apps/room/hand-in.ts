@@ -1,14 +1,8 @@
 // Whether the instructor has somebody's current code. Nobody remembers that: each report has digests of the code on the
 // laptop, each answer has digests of the files in the collection, and both ends compare the two.
 import { digestText } from '../../engine/text/digest.ts';
-import {
-  bytesIn,
-  type CodeDigests,
-  type HandedIn,
-  MAX_FILE,
-  MAX_FILES,
-  type RoomAnswer,
-} from './report.ts';
+import { bytesIn, type CodeDigests, type HandedIn, type RoomAnswer } from './report.ts';
+import { LIMITS } from '../../teaching/attempt/limits.ts';
 
 /** Somebody's code, by the ids of its exercises. */
 export type CodeFiles = HandedIn['files'];
@@ -62,7 +56,7 @@ export function packFiles(code: CodeFiles): Omit<HandedIn, 'key'> {
   const all = Object.entries(withoutBlankFiles(code));
   for (const [id, text] of all.toSorted((a, b) => a[1].length - b[1].length)) {
     const size = bytesIn(JSON.stringify({ [id]: text }));
-    if (bytesIn(text) > MAX_FILE || total + size > MAX_FILES) {
+    if (bytesIn(text) > LIMITS.attemptBytes || total + size > LIMITS.handInBytes) {
       tooLong.push(id);
       continue;
     }

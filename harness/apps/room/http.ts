@@ -9,6 +9,8 @@ import { isBlocked } from './address.ts';
 import { UserError } from '../../base/user-error.js';
 import { bodyOf, TooLong } from '../../workspace/system/request-body.ts';
 import { listen } from '../../workspace/system/localhost.ts';
+import { formatBytes, LIMITS } from '../../teaching/attempt/limits.ts';
+import { RequestRate } from './request-rate.ts';
 
 /** The response to a request. */
 export interface HttpReply {
@@ -75,7 +77,10 @@ export async function serveHttp(
     isCrossOrigin: boolean,
   ) => Promise<HttpReply | undefined>,
 ): Promise<Listening> {
+  const rate = new RequestRate();
   const server = createServer({ requestTimeout: TIMEOUT_MS }, (request, response) => {
+    if (!rate.admit(request.socket.remoteAddress ?? '', performance.now()))
+      return write(request, response.setHeader('retry-after', 10), text(429, TOO_MANY));
     const [path] = (request.url ?? '').split('?');
     answer(
       `${request.method} ${path}`,
@@ -124,7 +129,7 @@ async function listenAtAny(
 }
 
 function refusal(error: unknown): HttpReply {
-  if (error instanceof TooLong) return text(413, 'That is too long.');
+  if (error instanceof TooLong) return text(413, `That has more than ${formatBytes(error.limit)}.`);
   // Such as a full disk.
   if (error instanceof UserError) return text(500, error.message);
   return text(400, 'Not understood.');
@@ -152,6 +157,7 @@ function write(request: IncomingMessage, response: ServerResponse, reply: HttpRe
 
 const STRICT =
   "default-src 'none'; script-src 'self'; style-src 'self'; connect-src 'self'; frame-src 'self'; img-src data:; font-src data:; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
+const TOO_MANY = `This address has sent more than ${LIMITS.requestsPerTenSeconds} requests in ten seconds. Wait a moment.`;
 const TIMEOUT_MS = 10_000;
 /** Enough for a full room, in which each browser opens up to six connections. */
 const MAX_CONNECTIONS = 4_000;

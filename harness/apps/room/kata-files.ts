@@ -3,6 +3,7 @@
 // packages of the lockfile from this machine's npm cache.
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import * as v from 'valibot';
 import { commitNamed, distrustOf, gitKnows } from '../../base/git.js';
 import { askGitHere } from '../../workspace/exercises/git.ts';
 import { makeTemporaryFolder } from '../../workspace/system/temporary-folder.ts';
@@ -95,10 +96,21 @@ interface Locked {
   readonly integrity: string;
 }
 
+/** The project's own entry has no checksum. */
+const Lockfile = v.object({
+  packages: v.record(
+    v.string(),
+    v.looseObject({
+      name: v.optional(v.string()),
+      version: v.string(),
+      integrity: v.optional(v.string(), ''),
+    }),
+  ),
+});
+
 function lockedPackages(): readonly Locked[] {
-  const { packages } = JSON.parse(readFileSync(join(ROOT, 'package-lock.json'), 'utf8')) as {
-    packages: Readonly<Record<string, Omit<Locked, 'name'> & Partial<Locked>>>;
-  };
+  const lock = readFileSync(join(ROOT, 'package-lock.json'), 'utf8');
+  const { packages } = v.parse(Lockfile, JSON.parse(lock));
   const installed = Object.entries(packages).filter(([path]) => path !== '');
   return installed.map(([path, locked]) => ({
     ...locked,

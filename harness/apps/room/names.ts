@@ -1,12 +1,10 @@
 import { createHash } from 'node:crypto';
+import * as v from 'valibot';
 import type { RoomReport } from './report.ts';
 
 /** The name that the room has given somebody who asked for `wanted`. `who` is a digest of their secret key. */
-export interface GivenName {
-  readonly who: string;
-  readonly wanted: string;
-  readonly name: string;
-}
+export type GivenName = v.InferOutput<typeof GivenName>;
+export const GivenName = v.object({ who: v.string(), wanted: v.string(), name: v.string() });
 
 /**
  * Gives everybody a name that nobody else has: a second Ada becomes `Ada 2`, and so can't pass for the first. The names
@@ -48,10 +46,6 @@ export class Names {
     this.#given = given;
     this.#store(given);
   }
-}
-
-export function isGivenName(value: Partial<GivenName> | null): boolean {
-  return [value?.who, value?.wanted, value?.name].every((each) => typeof each === 'string');
 }
 
 /** Stands for a person in files. Their key isn't stored, because whoever has it can speak for them. */

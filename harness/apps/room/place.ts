@@ -1,6 +1,7 @@
 // What `npm run room` keeps on disk so that a room survives Ctrl-C, a crash and a night: its secret paths, its ports, and
 // the state of the instructor's day. A room that starts again has the same address, so laptops reconnect by themselves.
 import { randomInt } from 'node:crypto';
+import * as v from 'valibot';
 import { newKey } from './report.ts';
 import type { Decided } from './day/day.ts';
 import type { StoredDay } from './day/resume.ts';
@@ -22,9 +23,17 @@ export interface RoomAddress extends RoomSecrets {
   readonly host?: string | undefined;
 }
 
+/** Older releases stored fewer of its fields. */
+const StoredAddress = v.object({
+  word: v.exactOptional(v.string()),
+  secret: v.exactOptional(v.string()),
+  ports: v.exactOptional(v.tuple([v.number(), v.number()])),
+  host: v.optional(v.string()),
+});
+
 /** The address for a room that's starting, which is that of the last one. */
 export function nextPlace(): RoomAddress {
-  return { ...newSecrets(), ports: [0, 0], ...rememberedJson<RoomAddress>(FILE) };
+  return { ...newSecrets(), ports: [0, 0], ...rememberedJson(FILE, StoredAddress) };
 }
 
 export function newSecrets(): RoomSecrets {
@@ -51,7 +60,8 @@ export function compareHosts(last: RoomAddress, now: string): { host: string; le
 
 /** The last room's day. It may be old or damaged, so it has to go through `resumeDay`. */
 export function storedDay(): StoredDay | undefined {
-  return rememberedJson<StoredDay>(DAY);
+  const decided = v.custom<StoredDay['decided']>((value) => value instanceof Object);
+  return rememberedJson(DAY, v.object({ date: v.string(), decided }));
 }
 
 export function rememberDecided(decided: Decided): void {

@@ -1,51 +1,40 @@
 // What the room has worked out about a person over time. A laptop only reports how things are now, so the room has to
 // store this to know it after a restart.
-import type { Verdict } from '../../engine/checks/verdict.ts';
+import * as v from 'valibot';
+import { SentVerdict } from './report.ts';
 
-export interface AttendeeProgress {
+export type AttendeeProgress = v.InferOutput<typeof AttendeeProgress>;
+const AttendeeProgress = v.object({
   /** A digest of the person's secret key. */
-  readonly who: string;
-  readonly name: string;
-  readonly isAnonymous?: boolean;
+  who: v.string(),
+  name: v.string(),
+  isAnonymous: v.optional(v.boolean()),
   /** The exercise of their last report, and whether their screen showed its code. */
-  readonly exercise: string | undefined;
-  readonly isWriting: boolean;
+  exercise: v.optional(v.string()),
+  isWriting: v.optional(v.boolean()),
   /** When their last report arrived, in ms of wall-clock time. */
-  readonly seenAt: number;
+  seenAt: v.number(),
   /** When their last report arrived, in working time. The times below are in working time, too. */
-  readonly workedAt: number;
+  workedAt: v.number(),
   /** The guarantee that their screen shows as failing or to do, and since when. Undefined if all hold. */
-  readonly at:
-    | { readonly id: string; readonly verdict: Verdict; readonly since: number }
-    | undefined;
+  at: v.optional(v.object({ id: v.string(), verdict: SentVerdict, since: v.number() })),
   /** When they asked for help, if they're still waiting for it. */
-  readonly askedAt: number | undefined;
+  askedAt: v.optional(v.number()),
   /** The instructor has been there, but their laptop still asks for help. */
-  readonly isHelped?: boolean;
+  isHelped: v.optional(v.boolean()),
   /** The points that their own laptop counted, by exercise. */
-  readonly points: Readonly<Record<string, number>>;
-}
+  points: v.record(v.string(), v.number()),
+});
 
 /** All that's kept of somebody who has left, so that they have their points if they come back. */
-export type LeftPoints = Pick<AttendeeProgress, 'who' | 'points'>;
+export type LeftPoints = v.InferOutput<typeof LeftPoints>;
+const LeftPoints = v.strictObject(v.pick(AttendeeProgress, ['who', 'points']).entries);
 
-export type StoredProgress = AttendeeProgress | LeftPoints;
+export type StoredProgress = v.InferOutput<typeof StoredProgress>;
+export const StoredProgress = v.union([AttendeeProgress, LeftPoints]);
 
 /** Where a room keeps its people's progress: what the last room has left, and how to replace that. */
 export interface ProgressStore {
   readonly stored?: readonly StoredProgress[] | undefined;
   store(all: readonly StoredProgress[]): void;
-}
-
-/** Checks an entry from the disk, where it may be damaged. */
-export function isProgress(value: Partial<AttendeeProgress> | null): boolean {
-  const { who, name, seenAt, workedAt, at, askedAt = 0, points } = value ?? {};
-  const numbers = [seenAt, workedAt, askedAt, at === undefined ? 0 : at?.since];
-  const hasPoints = points instanceof Object && Object.values(points).every(Number.isFinite);
-  const hasLeft = name === undefined;
-  return (
-    typeof who === 'string' &&
-    hasPoints &&
-    (hasLeft || (typeof name === 'string' && numbers.every(Number.isFinite)))
-  );
 }

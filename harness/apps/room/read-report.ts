@@ -1,62 +1,39 @@
-// Parses and validates the JSON that attendees' laptops post to the room. Anybody who knows the address can send
-// anything, so each function builds a fresh object from the fields that it knows. The types are in report.ts.
-import type { Verdict } from '../../engine/checks/verdict.ts';
+// Parses the JSON that attendees' laptops post to the room. Anybody who knows the address can send anything, so only the
+// fields of these schemas are kept. A field that the room can do without is dropped if it's wrong.
+import * as v from 'valibot';
+import { LIMITS } from '../../teaching/attempt/limits.ts';
+import { parseJson, WholeNumber } from '../../teaching/attempt/parse-json.ts';
 import { withoutBlankFiles } from './hand-in.ts';
 import {
   bytesIn,
   type Caught,
-  type CodeDigests,
   type HandedIn,
   KEY,
-  MAX_FILE,
   MAX_TEXT,
   type RoomReport,
-  type Stage,
-  STAGE_WORDS,
+  SentStage,
+  SentVerdict,
 } from './report.ts';
 import type { CheckedExercise } from './room.ts';
 import { nameIn } from './typed-name.ts';
-import { tryToGet } from '../../workspace/system/try-to-get.ts';
 
 type Exercises = ReadonlyMap<string, CheckedExercise>;
 
-/** Validates an untrusted report, and keeps only known fields. Undefined if that isn't a report. */
+/** Undefined if that isn't a report, or is about an exercise that the room doesn't have. */
 export function readReport(text: string, tasks: Exercises): RoomReport | undefined {
-  const sent = parse(text);
-  const { key, stage, exercise, verdicts, points, told, digests, shown } = sent;
-  const name = typeof sent['name'] === 'string' ? nameIn(sent['name']) : undefined;
-  const task = typeof exercise === 'string' ? tasks.get(exercise) : undefined;
-  if (!isKey(key) || name === undefined) return undefined;
-  if ((exercise !== undefined && task === undefined) || !isRecord(verdicts)) return undefined;
-  const guarantees = task?.guarantees ?? [];
-  const known = guarantees.flatMap(({ id }) => {
-    const verdict = VERDICTS.find((each) => each === verdicts[id]);
-    return verdict === undefined ? [] : [[id, verdict] as const];
-  });
-  const [code, story] = isRecord(shown) ? [shown['code'], shown['story']] : [];
+  const sent = parseJson(text, SentReport).value;
+  if (sent === undefined) return undefined;
+  const { exercise, verdicts, points = -1, digests } = sent;
+  const { guarantees } = (exercise === undefined ? { guarantees: [] } : tasks.get(exercise)) ?? {};
+  if (guarantees === undefined) return undefined;
+  const ids = guarantees.map(({ id }) => id);
   const most = guarantees.reduce((sum, each) => sum + each.points, 0);
-  const isMark =
-    typeof points === 'number' && Number.isInteger(points) && points >= 0 && points <= most;
   return {
-    key,
-    name,
-    needsHelp: sent['needsHelp'] === true,
-    stage: isStage(stage) ? stage : undefined,
-    exercise: task?.id,
-    verdicts: Object.fromEntries(known),
-    points: isMark ? points : undefined,
-    told: typeof told === 'string' ? told.slice(0, MAX_HASH) : '',
-    digests: isRecord(digests) ? readDigests(digests, tasks) : undefined,
-    shown: isText(code) && isText(story) ? { code, story } : undefined,
+    ...sent,
+    verdicts: pick(verdicts, ids),
+    points: points >= 0 && points <= most ? points : undefined,
+    digests: digests && pick(digests, [...tasks.keys()]),
   };
-}
-
-function readDigests(sent: Readonly<Record<string, unknown>>, tasks: Exercises): CodeDigests {
-  const known = [...tasks.keys()].flatMap((id) => {
-    const digest = sent[id];
-    return typeof digest === 'string' ? [[id, digest.slice(0, MAX_HASH)] as const] : [];
-  });
-  return Object.fromEntries(known);
 }
 
 /**
@@ -67,57 +44,70 @@ export function readHandedIn(
   text: string,
   tasks: Exercises,
 ): (HandedIn & { readonly isUnaware: boolean }) | undefined {
-  const { key, files, tooLong } = parse(text);
-  if (!isKey(key) || !isRecord(files)) return undefined;
-  const known = Object.entries(files).filter(
-    (each): each is [string, string] => tasks.has(each[0]) && typeof each[1] === 'string',
-  );
-  const long = known.filter(([, code]) => bytesIn(code) > MAX_FILE).map(([id]) => id);
-  const named: readonly unknown[] = Array.isArray(tooLong) ? tooLong : [];
+  const sent = parseJson(text, SentFiles).value;
+  if (sent === undefined) return undefined;
+  const ids = [...tasks.keys()];
+  const long = ids.filter((id) => bytesIn(sent.files[id] ?? '') > LIMITS.attemptBytes);
+  const short = ids.filter((id) => !long.includes(id));
   return {
-    key,
-    files: withoutBlankFiles(Object.fromEntries(known.filter(([id]) => !long.includes(id)))),
-    tooLong: [...tasks.keys()].filter((id) => long.includes(id) || named.includes(id)),
+    key: sent.key,
+    files: withoutBlankFiles(pick(sent.files, short)),
+    tooLong: ids.filter((id) => long.includes(id) || sent.tooLong.includes(id)),
     isUnaware: long.length > 0,
   };
 }
 
 /** Reads a run of the game "Catch the bugs". A field that's missing or invalid becomes '' or 0. */
 export function readCaught(text: string): Caught {
-  const { number, bugs, run } = parse(text);
-  return {
-    number: isText(number) ? number : '',
-    bugs: Number.isInteger(bugs) ? (bugs as number) : 0,
-    run: isText(run) ? run : '',
-  };
+  return parseJson(text, SentRun).value ?? v.parse(SentRun, {});
 }
 
 /** Reads the key of a person who leaves the room. Returns '' if there's no valid key. */
 export function readKey(text: string): string {
-  const { key } = parse(text);
-  return isKey(key) ? key : '';
+  return parseJson(text, v.object({ key: Key })).value?.key ?? '';
 }
 
-function parse(text: string): Readonly<Record<string, unknown>> {
-  const value = tryToGet(() => JSON.parse(text) as unknown);
-  return isRecord(value) ? value : {};
+function pick<Value>(
+  all: Readonly<Record<string, Value | undefined>>,
+  keys: readonly string[],
+): Record<string, Value> {
+  return Object.fromEntries(
+    keys.flatMap((key) => (all[key] === undefined ? [] : [[key, all[key]]])),
+  );
 }
 
-function isRecord(value: unknown): value is Readonly<Record<string, unknown>> {
-  return typeof value === 'object' && value !== null;
+function dropIfWrong<Schema extends v.GenericSchema>(schema: Schema) {
+  return v.fallback(v.optional(schema), undefined);
 }
 
-function isKey(value: unknown): value is string {
-  return typeof value === 'string' && KEY.test(value);
-}
+const Key = v.pipe(v.string(), v.regex(KEY));
+const Text = v.pipe(v.string(), v.maxLength(MAX_TEXT));
+const Hash = v.pipe(
+  v.string(),
+  v.transform((hash) => hash.slice(0, 8)),
+);
 
-function isStage(value: unknown): value is Stage {
-  return typeof value === 'string' && Object.hasOwn(STAGE_WORDS, value);
-}
+const SentReport = v.object({
+  key: Key,
+  name: v.pipe(v.string(), v.transform(nameIn), v.string()),
+  needsHelp: v.fallback(v.boolean(), false),
+  stage: dropIfWrong(SentStage),
+  exercise: v.optional(v.string()),
+  verdicts: v.record(v.string(), dropIfWrong(SentVerdict)),
+  points: dropIfWrong(WholeNumber),
+  told: v.fallback(Hash, ''),
+  digests: dropIfWrong(v.record(v.string(), dropIfWrong(Hash))),
+  shown: dropIfWrong(v.object({ code: Text, story: Text })),
+});
 
-function isText(value: unknown): value is string {
-  return typeof value === 'string' && value.length <= MAX_TEXT;
-}
+const SentFiles = v.object({
+  key: Key,
+  files: v.record(v.string(), dropIfWrong(v.string())),
+  tooLong: v.fallback(v.array(v.unknown()), []),
+});
 
-const VERDICTS: readonly Verdict[] = ['holds', 'violated', 'not decided', 'to do', 'error'];
-const MAX_HASH = 8;
+const SentRun = v.object({
+  number: v.fallback(Text, ''),
+  bugs: v.fallback(WholeNumber, 0),
+  run: v.fallback(Text, ''),
+});

@@ -1,5 +1,6 @@
 // The messages between an attendee's laptop and the room's server, and their limits. Both ends import this file, also
 // in the browser. member.ts sends the messages, and read-report.ts validates them.
+import * as v from 'valibot';
 import { digestText } from '../../engine/text/digest.ts';
 import type { Verdict } from '../../engine/checks/verdict.ts';
 import type { FailureFacts } from '../../engine/counterexample/failure-facts.ts';
@@ -44,6 +45,14 @@ export const STAGE_WORDS = {
   catch: 'Catch the bugs',
 };
 export type Stage = keyof typeof STAGE_WORDS;
+export const SentStage = v.picklist(Object.keys(STAGE_WORDS) as Stage[]);
+export const SentVerdict = v.picklist<Verdict[]>([
+  'holds',
+  'violated',
+  'not decided',
+  'to do',
+  'error',
+]);
 
 /** What the kata's frame tells the room's page around it when somebody goes to another page. */
 export interface FramePlace {
@@ -105,10 +114,6 @@ export interface HandedIn {
   readonly tooLong: readonly string[];
 }
 
-/** The largest file that can be handed in, in bytes. `npm run grade` has the same limit. */
-export const MAX_FILE = 1_000_000;
-/** In bytes of JSON, for all files of a person. */
-export const MAX_FILES = 4_000_000;
 /** In characters, for code that's shown. The longest solution has a third of it. */
 export const MAX_TEXT = 40_000;
 

@@ -13,11 +13,10 @@ import { resumeDay } from './day/resume.ts';
 import { planDay } from './plan/timetable.ts';
 import { kataFiles } from './kata-files.ts';
 import { Member, NO_WISHES } from './member.ts';
-import { MAX_FILE } from './report.ts';
-import { MAX_BYTES } from '../../workspace/runner/load-result.ts';
 import { type RoomServer, serveRoom } from './room-server.ts';
 import { makeTemporaryFolder } from '../../workspace/system/temporary-folder.ts';
 import { fetchUnpooled } from '../../dev/e2e/fetch-unpooled.ts';
+import { LIMITS } from '../../teaching/attempt/limits.ts';
 
 const folder = makeTemporaryFolder('kata room ');
 const { id, file } = findExercise('00');
@@ -201,7 +200,7 @@ test('after a crash, the clock and the collection go on', async () => {
     isWriting: true,
   });
   expect(desk).toMatchObject({ collected: { upToDate: 2 } });
-  expect(checkoutsIn(join(folder, 'twice', STAMP)).checkouts).toMatchObject([
+  expect((await checkoutsIn(join(folder, 'twice', STAMP))).checkouts).toMatchObject([
     { name: '李雷', taught: [id] },
     { name: 'Jürgen', checkout: expect.stringContaining('p02-jurgen') },
   ]);
@@ -263,7 +262,10 @@ test('whoever and whatever is missing is named, to the instructor and by `npm ru
   await post(`${desk}/collect`, {});
   await post(room, { ...good, key: cleo, name: 'Cleo' });
   await post(`${room}/leave`, { key: cleo });
-  const [longest, tooLong] = [';'.padEnd(MAX_BYTES, '\n'), 'ü'.repeat(MAX_FILE / 2 + 1)];
+  const [longest, tooLong] = [
+    ';'.padEnd(LIMITS.attemptBytes, '\n'),
+    'ü'.repeat(LIMITS.attemptBytes / 2 + 1),
+  ];
   const laptop = { wishes: NO_WISHES, readCode: () => ({ [id]: longest, [clock]: tooLong }) };
   const ada = new Member({ address: room, name: 'Ada', key }, () => {}, laptop);
   await ada.handIn();
@@ -279,13 +281,13 @@ test('whoever and whatever is missing is named, to the instructor and by `npm ru
   expect(readFileSync(join(collected, 'p01-ada', 'exercises', id, file), 'utf8')).toBe(longest);
   expect(readFileSync(join(collected, 'room.csv'), 'utf8')).toMatch(/ada",46,.*\n.*bob",10,/);
   const nothing = { folder: { message: 'not handed in' } };
-  const { checkouts, leftOut } = checkoutsIn(collected);
+  const { checkouts, leftOut } = await checkoutsIn(collected);
   expect(checkouts).toMatchObject([
     { name: 'Ada' },
     { name: 'Bob', ...nothing },
     { name: 'Cleo', ...nothing },
   ]);
-  expect(leftOut.join()).toContain("lamport-clock.ts isn't graded: it has more than a megabyte");
+  expect(leftOut.join()).toContain("lamport-clock.ts isn't graded: it has more than 1 MB");
 });
 
 test('who leaves is forgotten', async () => {

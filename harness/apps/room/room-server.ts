@@ -3,7 +3,7 @@
 // and the class: its secret paths, its people in a `Room`, its `Collector`, its `Contests` and its `GameRelay`.
 import { relative } from 'node:path';
 import type { Desk, Overview } from './overview.ts';
-import { type RoomAnswer, MAX_FILES } from './report.ts';
+import { type RoomAnswer } from './report.ts';
 import { exercises, hasSolutions } from '../../workspace/exercises/catalog.ts';
 import { course } from '../../workspace/exercises/course.ts';
 import { quotePath } from '../../workspace/terminal/quote-path.ts';
@@ -23,6 +23,7 @@ import { readHandedIn, readKey, readReport } from './read-report.ts';
 import { type Person, Room } from './room.ts';
 import { stuckTogether } from './stuck-together.ts';
 import { workingDirectory } from '../../workspace/exercises/typed-path.ts';
+import { LIMITS } from '../../teaching/attempt/limits.ts';
 
 /** Its three addresses change when the day begins again. */
 export interface RoomServer {
@@ -101,13 +102,13 @@ export async function serveRoom({
         return eventStream((send) => day.watch(() => word === current.word && send(day.projected)));
       if (asked === `GET /${word}/games`) return eventStream((send) => games.watch(send));
       if (asked === `GET /${word}/now`) return json(describeNow());
-      if (asked === `POST /${word}`) return report(current, await body(MAX_REPORT));
+      if (asked === `POST /${word}`) return report(current, await body(LIMITS.reportBytes));
       if (asked === `POST /${word}/files`)
-        return handIn(current, await body(MAX_FILES + MAX_REPORT));
+        return handIn(current, await body(LIMITS.handInBytes + LIMITS.reportBytes));
       if (asked === `POST /${word}/caught`)
-        return json(await contests.enter(await body(MAX_REPORT)));
+        return json(await contests.enter(await body(LIMITS.reportBytes)));
       if (asked === `POST /${word}/leave`) {
-        room.forget(readKey(await body(MAX_REPORT)));
+        room.forget(readKey(await body(LIMITS.reportBytes)));
         return json({});
       }
       if (isForDecks(asked) && !hasSolutions()) return text(404, NO_DECKS);
@@ -239,8 +240,6 @@ export async function serveRoom({
   };
 }
 
-/** The largest body of a request, in bytes. Handing in files may take `MAX_FILES` more. */
-const MAX_REPORT = 128_000;
 const NO_DECKS = 'A hand-out has no decks. Start the room in the checkout that it was made from.';
 const NOT_HERE = "The decks only open on the instructor's laptop: press Open projector there.";
 const NO_WORD =

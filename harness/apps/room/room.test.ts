@@ -1,4 +1,5 @@
 import { beforeEach, expect, test } from 'vitest';
+import * as v from 'valibot';
 import type { Verdict } from '../../engine/checks/verdict.ts';
 import { fingerprint, type RoomReport } from './report.ts';
 import { exercises, findExercise } from '../../workspace/exercises/catalog.ts';
@@ -6,7 +7,7 @@ import { guaranteeTable } from '../../workspace/exercises/guarantee-table.ts';
 import { knownFailures } from '../../workspace/exercises/known-failures.ts';
 import { knownMistakes } from '../../workspace/exercises/known-mistakes.ts';
 import { digestOfKey } from './names.ts';
-import { isProgress, type StoredProgress } from './progress.ts';
+import { StoredProgress } from './progress.ts';
 import { Room } from './room.ts';
 import { shareOfGreen } from './seat.ts';
 import { stuckTogether } from './stuck-together.ts';
@@ -54,7 +55,7 @@ function startRoom(): void {
     taught: [],
   };
   room = new Room(exercises(), day, undefined, {
-    stored: (JSON.parse(file) as StoredProgress[]).filter(isProgress),
+    stored: v.parse(v.array(StoredProgress), JSON.parse(file)),
     store: (all) => (file = JSON.stringify(all)),
   });
 }

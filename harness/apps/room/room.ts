@@ -13,6 +13,7 @@ import { digestOfKey, Names } from './names.ts';
 import type { AttendeeProgress, LeftPoints, ProgressStore } from './progress.ts';
 import { NIGHT_MS } from './day/morning.ts';
 import type { Day } from './day/day.ts';
+import { LIMITS } from '../../teaching/attempt/limits.ts';
 
 /** An exercise with its guarantees. */
 export interface CheckedExercise extends Exercise {
@@ -83,7 +84,7 @@ export class Room {
     this.#people.delete(key);
     this.#expected.delete(who);
     if (Object.keys(known.points).length > 0)
-      this.#left = [...this.#left, { who, points: known.points }].slice(-MAX_PEOPLE);
+      this.#left = [...this.#left, { who, points: known.points }].slice(-LIMITS.roomPeople);
     this.#store();
   }
 
@@ -103,7 +104,8 @@ export class Room {
   /** Records somebody's latest report. @returns false if they're new, and the room is full */
   take(report: RoomReport): boolean {
     const known = this.#people.get(report.key);
-    if (known === undefined && this.#people.size >= MAX_PEOPLE && !this.#forgetOne()) return false;
+    if (known === undefined && this.#people.size >= LIMITS.roomPeople && !this.#forgetOne())
+      return false;
     const who = digestOfKey(report.key);
     const before = known ?? this.#expected.get(who);
     const left = this.#left.find((each) => each.who === who);
@@ -221,7 +223,7 @@ export class Room {
     const present = this.people.map(({ report: _, ...progress }) => progress);
     this.#disk.store([
       ...this.#left,
-      ...[...this.#expected.values(), ...present].slice(-MAX_PEOPLE),
+      ...[...this.#expected.values(), ...present].slice(-LIMITS.roomPeople),
     ]);
     this.#storedAt = this.day.now();
   }
@@ -273,7 +275,6 @@ function countPoints(task: CheckedExercise, { verdicts, points }: RoomReport): P
   return { [task.id]: held.reduce((sum, each) => sum + each.points, 0) };
 }
 
-export const MAX_PEOPLE = 500;
 /** The projector counts no fewer stuck people than this, because the class could guess who they are. */
 const ANONYMOUS_GROUP = 3;
 /** Every report moves somebody's times on, and a full room gets fifty a second, so those are only stored this often. */

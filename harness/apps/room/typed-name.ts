@@ -1,5 +1,6 @@
 // The name that somebody types to join a room. It may have any characters, so whatever writes a name has to escape it:
 // html.ts for pages, csv.ts for spreadsheets, and attempts.ts for folders. Both ends import this file.
+import { LIMITS } from '../../teaching/attempt/limits.ts';
 
 /**
  * The name in a typed text, or undefined if that's too long. An empty name means that the person stays anonymous.
@@ -12,7 +13,7 @@ export function nameIn(text: string): string | undefined {
     .trim()
     .replaceAll(STEERING, (character) => `\\u{${character.charCodeAt(0).toString(16)}}`);
   if (INVISIBLE.test(name)) return '';
-  return [...name].length > MAX_NAME ? undefined : name;
+  return [...name].length > LIMITS.nameCharacters ? undefined : name;
 }
 
 /** Sorts names so that Seat 2 comes before Seat 10. */
@@ -20,8 +21,6 @@ export function compareNames(a: string, b: string): number {
   return a.localeCompare(b, 'en', { numeric: true });
 }
 
-/** In characters. It's enough for a pair's two names and their seat. */
-const MAX_NAME = 60;
-export const NAME_TOO_LONG = `A name can have at most ${MAX_NAME} characters. Please shorten it.`;
+export const NAME_TOO_LONG = `A name can have at most ${LIMITS.nameCharacters} characters. Please shorten it.`;
 const STEERING = /[\p{Cc}\p{Cs}\u202a-\u202e\u2066-\u2069]/gu;
 const INVISIBLE = /^[ \p{Default_Ignorable_Code_Point}]*$/u;

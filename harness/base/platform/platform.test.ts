@@ -4,7 +4,6 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import { save } from '../../workspace/system/save.ts';
 import { makeTemporaryFolder } from '../../workspace/system/temporary-folder.ts';
 import { copy, remove, removeFile } from './files.js';
-import { opener } from './open-file.js';
 import { isSamePath } from './real-path.js';
 import { interrupt } from './signals.js';
 
@@ -67,12 +66,3 @@ test('Ctrl-C reaches the listeners without a signal, which on Windows would skip
   interrupt();
   expect(kill.mock.calls).toEqual([[process.pid, 'SIGINT']]);
 });
-
-test.for(['C:\\R&D\\trace.html', 'C:\\%OS%\\a^b (1)!.html'])(
-  'cmd never reads %s as code',
-  (path) => {
-    const { args, env } = opener(path, 'win32');
-    expect(args.join(' ')).toBe('/d /v:off /c start "" "%KATA_OPEN%"');
-    expect(env).toEqual({ KATA_OPEN: path });
-  },
-);

@@ -44,7 +44,7 @@ export interface CopiedCheckout {
   /** Also creates the file's folder. */
   write(path: string, content: string | Uint8Array): void;
   /** Replaces a file until the test ends. */
-  writeForTest(path: string, content: string): void;
+  writeForTest(path: string, content: string | Uint8Array): void;
   remove(): Promise<void>;
 }
 

@@ -18,7 +18,7 @@ export const AGENDA_PAGES = [WORKSHOP_PAGE, FOUR_DAYS_PAGE];
 
 /** The agendas that came with the kata. `--fix` and our tests leave those that an instructor has added alone. */
 export function ourAgendas(text = AGENDA_PAGES.map(read).join('\n')): readonly Agenda[] {
-  return agendasIn(text).filter(({ name }) => OURS.test(name));
+  return agendasIn(text).filter(({ name, fault }) => OURS.test(name) && !fault);
 }
 
 /** Whether one of our agendas has this exercise. Then an instructor needs its deck and its notes. */

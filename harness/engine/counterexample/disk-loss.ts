@@ -1,5 +1,5 @@
-import { show } from '../simulator/show.ts';
 import type { TraceEvent } from '../simulator/trace.ts';
+import { same } from '../simulator/same.ts';
 
 type Forgot = Extract<TraceEvent, { kind: 'forgot' }>;
 
@@ -24,10 +24,6 @@ export function diskLoss(forgot: Forgot, events: readonly TraceEvent[]): string 
   return `${left}`.startsWith(`${values.at(-2) ?? ''}`)
     ? `tears its last append to ${keys}`
     : `loses an append to ${keys}, but keeps later ones`;
-}
-
-function same(a: unknown, b: unknown): boolean {
-  return typeof a === 'object' ? show(a) === show(b) : Object.is(a, b);
 }
 
 /** The flushed value under a key, and then the value after each write. */

@@ -2,7 +2,8 @@ import { describe, expect, test } from 'vitest';
 import { RandomStream } from '../simulator/random.ts';
 import { BadHistory, type Operation } from './history.ts';
 import { linearizable } from './linearizability.ts';
-import { casRegister, type Model, register, isSameData } from './models.ts';
+import { casRegister, type Model, register } from './models.ts';
+import { same } from '../simulator/same.ts';
 
 /** `did('A', 'write', [1], 0, 10)`: A writes 1 from 0 to 10. Without an end it stays pending. */
 const did = (
@@ -205,7 +206,7 @@ function bruteForce(left: readonly Operation[], model: Model, state = model.init
     if (each.invokedAt > first) return false;
     const [next, answer] = model.apply(state, each.op, each.argument);
     const fits =
-      each.respondedAt === undefined || answer === undefined || isSameData(answer, each.result);
+      each.respondedAt === undefined || answer === undefined || same(answer, each.result);
     const rest = left.filter((other) => other !== each);
     return fits && bruteForce(rest, model, next);
   });

@@ -1,6 +1,6 @@
 // The objects that the linearizability checker (linearizability.ts) can compare a history with.
-import { show } from '../simulator/show.ts';
 import type { Operation } from './history.ts';
+import { same } from '../simulator/same.ts';
 
 /**
  * A sequential specification: the effect and the answer of each operation when nothing else happens. States are plain
@@ -35,17 +35,11 @@ export const casRegister: Model = {
   apply(state, op, argument) {
     if (op !== 'cas') return register.apply(state, op, argument);
     const [expected, value] = argument as readonly [unknown, unknown];
-    return isSameData(expected, state) ? [value, true] : [state, false];
+    return same(expected, state) ? [value, true] : [state, false];
   },
 };
 
 /** Whether an operation can't have changed anything. */
 export function isReadOnly({ op, result, respondedAt }: Operation, model: Model): boolean {
   return model.readOnly(op, respondedAt === undefined ? undefined : result);
-}
-
-/** Whether two values are equal, as plain data. */
-export function isSameData(a: unknown, b: unknown): boolean {
-  if (Object.is(a, b)) return true;
-  return typeof a === 'object' && typeof b === 'object' && show(a) === show(b);
 }

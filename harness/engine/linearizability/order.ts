@@ -2,7 +2,8 @@
 // one or from which it takes the last back. The remaining operations are in a doubly linked list, so both are cheap.
 import { show } from '../simulator/show.ts';
 import type { Operation } from './history.ts';
-import { isReadOnly, type Model, isSameData } from './models.ts';
+import { isReadOnly, type Model } from './models.ts';
+import { same } from '../simulator/same.ts';
 
 /**
  * A linearization in progress: some operations of a history, one after the other, each with the result that the model
@@ -63,12 +64,12 @@ export class PartialLinearization {
     const { length } = this.#order;
     const after = this.#model.apply(this.#states[length], op, argument);
     const isPending = this.returns[one] === Infinity;
-    if (!isPending && after[1] !== undefined && !isSameData(after[1], result)) return false;
+    if (!isPending && after[1] !== undefined && !same(after[1], result)) return false;
     // A pending operation needn't have happened, so it's only worth placing if it makes a difference to the next one.
     const last = this.#order[length - 1];
     if (last !== undefined && this.returns[last] === Infinity && !this.readOnly[last]) {
       const without = this.#model.apply(this.#states[length - 1], op, argument);
-      if (isSameData(without[0], after[0]) && isSameData(without[1], after[1])) return false;
+      if (same(without[0], after[0]) && same(without[1], after[1])) return false;
     }
     this.#order.push(one);
     this.#states.push(after[0]);

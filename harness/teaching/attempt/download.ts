@@ -1,33 +1,25 @@
 // The file that "Download all" gives, as the page and the commands read it. It's a ZIP with a clone's paths. Up to
 // version 0.14 it was JSON, and people still have those files.
+import * as v from 'valibot';
 import { savedText } from './saved-text.ts';
+import { listOf, parseJson } from './parse-json.ts';
 
 export const DOWNLOAD = 'my-kata.zip';
 
-/** An attempt in a download. */
-export interface DownloadedAttempt {
-  readonly id: string;
-  readonly code: string;
-}
+const JsonDownload = v.object({ attempts: listOf(v.object({ id: v.string(), code: v.string() })) });
 
 /** Whether a file still has a download's own name. Browsers and platforms number the second one. */
 export function hasDownloadName(name: string): boolean {
   return /^my-kata(?: ?\(\d+\)|[- ]\d+)?\.(?:zip|json(?:\.txt)?)$/i.test(name);
 }
 
-/** The attempts in a `my-kata.json`. Undefined if it's damaged, or another kind of file. */
-export function parseJsonDownload(bytes: Uint8Array): readonly DownloadedAttempt[] | undefined {
-  try {
-    const { attempts } = JSON.parse(savedText(bytes)) as { attempts: unknown };
-    return Array.isArray(attempts) && attempts.every(isAttempt) ? attempts : undefined;
-  } catch {
-    return undefined;
-  }
-}
-
-function isAttempt(value: unknown): value is DownloadedAttempt {
-  const { id, code } = (value ?? {}) as Record<string, unknown>;
-  return typeof id === 'string' && typeof code === 'string';
+/** The attempts in a `my-kata.json`. @throws an error that says what's wrong with it */
+export function parseJsonDownload(
+  bytes: Uint8Array,
+): v.InferOutput<typeof JsonDownload>['attempts'] {
+  const { value, fault } = parseJson(savedText(bytes), JsonDownload);
+  if (fault !== undefined) throw new Error(`it's damaged (${fault}), so ask for it again`);
+  return value.attempts;
 }
 
 /** A file in a ZIP that lies where a clone has an attempt. `id` is the name of its folder. */

@@ -3,6 +3,7 @@
 // comes with a remedy.
 import { blankTokens, INVISIBLE, nameOfCharacter, oddCharactersIn } from './odd-characters.ts';
 import { place } from './syntax.ts';
+import { LIMITS } from './limits.ts';
 
 /** Damage to a file by an editor or by git: a wrong format, conflict markers, a typographic character. */
 export interface Flaw {
@@ -21,8 +22,9 @@ export function flawOfFormat(text: string, name: string): Flaw | undefined {
   };
   if (/^[\s\0]*$/.test(text)) return flaw('no code', 'is empty', UNDO);
   if (/^\s*\{\\rtf/.test(text)) return flaw('format', 'is rich text (RTF)', MAKE_PLAIN);
-  // Word's files have a zero among their first bytes. Code can only have one in a comment or a string.
-  const isBinary = /^(?:%PDF|[^\n/'"`]{0,16}\0)/.test(text);
+  // Word's files have a zero among their first bytes, and UTF-16 without a byte order mark has one after each letter.
+  // Code can only have one in a comment or a string.
+  const isBinary = /^(?:%PDF|.\0.\0|[^\n/'"`]{0,16}\0)/.test(text);
   return isBinary ? flaw('format', "isn't plain text", COPY) : undefined;
 }
 
@@ -64,18 +66,14 @@ export function tooDeepAt(code: string): number | undefined {
     /[()[\]{}]/g,
   )) {
     depth = '([{'.includes(bracket) ? depth + 1 : Math.max(0, depth - 1);
-    if (depth > MAX_DEPTH) return index;
+    if (depth > LIMITS.nesting) return index;
   }
   return undefined;
 }
 
-/**
- * The deepest nesting of brackets. The parser runs out of stack at about 500, and later with other kinds of nesting.
- */
-export const MAX_DEPTH = 300;
-
 function remedyFor(character: string): string {
   if (INVISIBLE.test(character)) return RETYPE;
+  if (character === '\uFFFD') return LEGACY;
   const [, plain, setting] = PLAIN.find(([pattern]) => pattern.test(character)) ?? [];
   if (plain === undefined) return 'Delete it, or type what it stands for.';
   return `Type ${plain} instead. In TextEdit, first turn off Edit > Substitutions > ${setting}.`;
@@ -99,5 +97,6 @@ const UNDO = 'If your editor still has it open, undo and save again.';
 const MAKE_PLAIN =
   'In TextEdit, choose Format > Make Plain Text, and save. In Word or WordPad, save it as plain text.';
 const COPY = 'Copy your code into a code editor, such as VS Code, and save it as UTF-8.';
+const LEGACY = "It stands for a letter that isn't saved as UTF-8, so save the file as UTF-8.";
 const CONFLICT = 'Keep one version, and delete the lines with <<<<<<<, ======= and >>>>>>>.';
 const RETYPE = "You can't see it in most editors, so type that line again. VS Code highlights it.";

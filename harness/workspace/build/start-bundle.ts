@@ -1,6 +1,7 @@
 // A launcher that makes child processes start faster. Its argument names one of the programs in programs.js. It loads
 // that program's bundle (see compiler.js) with V8's code cache, the machine code that an earlier process left behind,
-// and writes that cache if there's none. For a small exercise, that's a third of the time.
+// and writes that cache if there's none. For a small exercise, that's a third of the time. Node's own
+// `enableCompileCache` is no substitute, because it turns itself off in a sandbox that mustn't write.
 import { existsSync, readFileSync } from 'node:fs';
 import { createRequire, Module } from 'node:module';
 import { dirname, join } from 'node:path';
@@ -9,8 +10,6 @@ import { Script } from 'node:vm';
 import { crc32 } from 'node:zlib';
 import { writeAtomically } from '../system/write-atomically.ts';
 
-// Starts the program in its argument, one of programs.js: with all its imports in one file (see compiler.js), and with
-// the machine code that an earlier process left behind. For a small exercise, that's a third of the time.
 const [, self = '', name = ''] = process.argv;
 const program = join(dirname(self), '../..', `${name}.cjs`);
 const machineCode = `${program}.${process.versions.v8}`;

@@ -6,15 +6,15 @@ import { askedFolder, attemptIn } from './attempts-folder.ts';
 import { originalOf } from './copied-attempts.ts';
 import { findExercise } from './catalog.ts';
 
-test("--from takes a folder that has nothing but the exercises' files", () => {
+test("--from takes a folder that has nothing but the exercises' files", async () => {
   const folder = makeTemporaryFolder();
   const sent = ['00', '01'].map((number) => findExercise(number));
   for (const { id, file } of sent) writeFileSync(join(folder, file), id);
   for (const each of sent)
-    expect(readFileSync(attemptIn(askedFolder(folder), each), 'utf8')).toBe(each.id);
-  const copies = askedFolder(folder)!;
+    expect(readFileSync(attemptIn(await askedFolder(folder), each), 'utf8')).toBe(each.id);
+  const copies = (await askedFolder(folder))!;
   expect(originalOf(copies)).toBe(folder);
   expect(originalOf(attemptIn(copies, sent[0]!))).toBe(join(folder, sent[0]!.file));
   writeFileSync(join(folder, 'ben.zip'), '');
-  expect(() => askedFolder(folder)).toThrow('name the one that you mean');
+  await expect(askedFolder(folder)).rejects.toThrow('name the one that you mean');
 });

@@ -1,6 +1,14 @@
 // Resolves `--from`, the option with which a command runs other code than that in this checkout's `exercises/`.
 // Whatever was typed becomes a "folder of attempts", which has the layout `NN-name/name.ts`.
-import { accessSync, constants, existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
+import {
+  accessSync,
+  constants,
+  existsSync,
+  openAsBlob,
+  readdirSync,
+  readFileSync,
+  statSync,
+} from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { UserError } from '../../base/user-error.js';
 import { hasDownloadName } from '../../teaching/attempt/download.ts';
@@ -17,7 +25,7 @@ import { formatPath, workingDirectory, typedPath } from './typed-path.ts';
  *
  * @throws UserError if it isn't there, can't be read, or holds no exercise
  */
-export function attemptsFolder(from: string, workingFolder: string): string {
+export async function attemptsFolder(from: string, workingFolder: string): Promise<string> {
   const path = typedPath(from, workingFolder);
   if (path === undefined) {
     if (/^(\.[\\/])?solutions\b/.test(from)) needSolutions();
@@ -41,7 +49,7 @@ export function attemptsFolder(from: string, workingFolder: string): string {
 }
 
 /** The folder of attempts for a command's `--from`, if it has one. @throws as `attemptsFolder` does */
-export function askedFolder(from: string | undefined): string | undefined {
+export async function askedFolder(from: string | undefined): Promise<string | undefined> {
   return from === undefined ? undefined : attemptsFolder(from, workingDirectory());
 }
 
@@ -64,10 +72,11 @@ function downloadAt(path: string, isFolder: boolean): string | undefined {
   return hasDownloadName(only) && another === undefined ? join(path, only) : undefined;
 }
 
-function unpack(download: string): string {
-  const bytes = reading(download, () => readFileSync(download));
+async function unpack(download: string): Promise<string> {
+  reading(download, () => accessSync(download, constants.R_OK));
   try {
-    const attempts = [...downloadedAttempts(download, bytes)].map(([path, content]) => {
+    const found = await downloadedAttempts(download, await openAsBlob(download));
+    const attempts = [...found].map(([path, content]) => {
       return { path, content, original: join(download, path) };
     });
     return copyAttempts(download, attempts);

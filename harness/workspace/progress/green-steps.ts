@@ -1,6 +1,7 @@
 // Keeps in `.kata/green-steps.json` which guarantees were green before later steps were written (see green-before.ts).
 // Only whole runs of the attendee's own file with the usual seed may be added or explained: another search can find a
 // mistake that was there all along.
+import * as v from 'valibot';
 import {
   type GreenBefore,
   greenBeforeSentence,
@@ -13,9 +14,14 @@ import { findUnreadable } from '../runner/half-typed.ts';
 import type { ExerciseResult } from '../runner/run.ts';
 import { remember, rememberedJson } from '../system/state-dir.ts';
 import { versionOf } from './last-failure.ts';
+import { listOf } from '../../teaching/attempt/parse-json.ts';
 
 /** By an exercise's id. `tests` is the version of the tests that gave the verdicts. */
-type Stored = Record<string, { readonly tests: string; readonly steps: GreenBefore } | undefined>;
+type Stored = v.InferOutput<typeof Stored>;
+const Stored = v.record(
+  v.string(),
+  v.optional(v.object({ tests: v.string(), steps: v.record(v.string(), listOf(v.number())) })),
+);
 
 /** Adds the result for this code. */
 export async function rememberGreenSteps(result: ExerciseResult, code = ''): Promise<void> {
@@ -48,13 +54,11 @@ export function forgetGreenSteps({ id }: Exercise): void {
 /** Empty if the tests have changed since, or if the file is damaged. */
 function greenStepsOf(exercise: Exercise): GreenBefore {
   const { tests, steps } = stored()[exercise.id] ?? {};
-  return steps && tests === versionOf(exercise) && Object.values(steps).every(Array.isArray)
-    ? steps
-    : {};
+  return steps && tests === versionOf(exercise) ? steps : {};
 }
 
 function stored(): Stored {
-  return { ...rememberedJson<Stored>(FILE) };
+  return rememberedJson(FILE, Stored) ?? {};
 }
 
 function store(all: Stored): void {

@@ -4,8 +4,8 @@
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { deflateRawSync, inflateRawSync } from 'node:zlib';
+import * as v from 'valibot';
 import type { Outcome } from '../../teaching/guarantee/judge.ts';
-import type { Failing } from '../../engine/search/search-result.ts';
 import { keepIfStorable } from '../../teaching/guarantee/stored-run.ts';
 import type { Exercise } from '../exercises/catalog.ts';
 import { originalOf } from '../exercises/copied-attempts.ts';
@@ -14,27 +14,31 @@ import { UserError } from '../../base/user-error.js';
 import { focusOf } from '../runner/focus.ts';
 import { findUnreadable } from '../runner/half-typed.ts';
 import { tryToGet } from '../system/try-to-get.ts';
-import { forget, remember, readStateFile } from '../system/state-dir.ts';
+import { forget, remember, rememberedJson, readStateFile } from '../system/state-dir.ts';
 import type { ExerciseResult, RunOptions } from '../runner/run.ts';
+import { parseJson, WholeNumber } from '../../teaching/attempt/parse-json.ts';
+import { StoredFailing } from '../../teaching/attempt/failing-schema.ts';
+import { visible } from '../terminal/visible.ts';
 
 /** Everything that `npm run replay` needs, as it's kept in `.kata/last-failure.json`. */
-export interface StoredFailure {
-  readonly exercise: string;
+export type StoredFailure = v.InferOutput<typeof StoredFailure>;
+const StoredFailure = v.object({
+  exercise: v.string(),
   /** The version of the tests. */
-  readonly tests: string;
-  readonly guarantee: string;
-  readonly seed: number;
+  tests: v.string(),
+  guarantee: v.string(),
+  seed: WholeNumber,
   /** The number of schedules, if `--runs` gave one. */
-  readonly runs?: number | undefined;
+  runs: v.optional(v.pipe(WholeNumber, v.minValue(1))),
   /** The folder, the file or the ZIP that the code came from. Default: `exercises/`. */
-  readonly from?: string | undefined;
+  from: v.optional(v.string()),
   /** The run that failed, if it was generated or searched for. */
-  readonly failing?: Failing | undefined;
+  failing: v.optional(StoredFailing),
   /** Whether its guarantee has held since. The run can still be replayed, but no screen returns to it by itself. */
-  readonly isMended?: true;
+  isMended: v.optional(v.literal(true)),
   /** Whether the guarantee only waited for an unwritten step. */
-  readonly isToDo?: true;
-}
+  isToDo: v.optional(v.literal(true)),
+});
 
 type Asked = Pick<RunOptions, 'from' | 'runs'>;
 
@@ -88,6 +92,8 @@ export function keepUnplayable(failure: StoredFailure): string {
 }
 
 function store(file: string, failure: StoredFailure): void {
+  // Reading puts a damaged file aside, so that it isn't overwritten.
+  rememberedJson(file, StoredFailure);
   remember(file, `${JSON.stringify(failure, undefined, 2)}\n`);
 }
 
@@ -104,7 +110,7 @@ export function stillRed(exercise: Exercise): string | undefined {
 
 /** The last failure, if it's about this exercise and this folder of attempts. */
 export function lastFailureOf({ id }: Exercise, from?: string): StoredFailure | undefined {
-  const failure = parse(readStateFile(FILE) ?? '');
+  const failure = rememberedJson(FILE, StoredFailure);
   return failure?.exercise === id && failure.from === (from && originalOf(from))
     ? failure
     : undefined;
@@ -119,9 +125,9 @@ export function forgetFailure(exercise: Exercise): void {
 export function lastFailure(): StoredFailure {
   const text = readStateFile(FILE);
   if (text === undefined) throw new UserError(NONE, 'npm test');
-  const failure = parse(text);
-  if (failure === undefined) throw new UserError(CORRUPT, 'npm test');
-  return failure;
+  const { value, fault } = parseJson(text, StoredFailure);
+  if (fault === undefined) return value;
+  throw new UserError(visible(`.kata/${FILE} is damaged: ${fault}.`), 'npm test');
 }
 
 /** A failure as text to send to somebody. A run that's too long for a command line is left out. */
@@ -134,7 +140,7 @@ export function tokenOf({ from: _, ...failure }: StoredFailure): string | undefi
 
 /** @throws UserError if it's not a token */
 export function failureFrom(token: string): StoredFailure {
-  const failure = parse(tryToGet(() => jsonIn(token.trim())) ?? '');
+  const failure = parseJson(tryToGet(() => jsonIn(token.trim())) ?? '', StoredFailure).value;
   if (failure === undefined) throw new UserError(NO_TOKEN, 'npm run replay');
   return failure;
 }
@@ -156,40 +162,10 @@ function digestOf(text: string): string {
   return createHash('sha256').update(text).digest('hex').slice(0, 8);
 }
 
-function parse(text: string): StoredFailure | undefined {
-  try {
-    const failure = JSON.parse(text) as StoredFailure;
-    return isFailure(failure) ? failure : undefined;
-  } catch {
-    return undefined;
-  }
-}
-
-function isFailure(value: StoredFailure): boolean {
-  const { exercise, tests, guarantee, from = '', seed, runs = 1, failing } = value;
-  const texts = [exercise, tests, guarantee, from].every((text) => typeof text === 'string');
-  const numbers = [seed, runs].every(Number.isSafeInteger) && runs > 0;
-  return texts && numbers && (failing === undefined || isFailing(failing));
-}
-
-function isFailing({ values, runSeed, before, route }: Failing): boolean {
-  const isList = (list: unknown) =>
-    Array.isArray(list) && list.every((item) => typeof item === 'object' && item !== null);
-  return (
-    (route === undefined || Array.isArray(route?.path)) &&
-    Array.isArray(values) &&
-    values.every(isList) &&
-    Number.isSafeInteger(runSeed) &&
-    Array.isArray(before) &&
-    before.every(Number.isSafeInteger)
-  );
-}
-
 const FILE = 'last-failure.json';
 /** In characters. The whole command stays below 4 kB, where a plain terminal cuts a line. */
 const LONGEST_TOKEN = 4_000;
 /** A token's first letter. Those of releases up to 0.5.0 aren't compressed, and begin with `e`. */
 const COMPRESSED = 'z';
 const NONE = "Nothing has failed yet, or .kata can't be written.";
-const CORRUPT = '.kata/last-failure.json is damaged. The next failure replaces it.';
 const NO_TOKEN = "This isn't a token. Copy the whole text after --token.";

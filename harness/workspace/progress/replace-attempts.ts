@@ -2,6 +2,7 @@
 // writes first serves as a write-ahead log, from which recover.ts clears up if the command is killed.
 import { existsSync, linkSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import * as v from 'valibot';
 import { UserError } from '../../base/user-error.js';
 import { nextNumber } from '../../base/copies.js';
 import { type Exercise } from '../exercises/catalog.ts';
@@ -13,6 +14,7 @@ import { forgetFailure } from './last-failure.ts';
 import { ROOT, STATE_DIR } from '../system/paths.js';
 import { remove, removeFile } from '../../base/platform/files.js';
 import { tryToGet } from '../system/try-to-get.ts';
+import { listOf, parseJson } from '../../teaching/attempt/parse-json.ts';
 
 /** New content for the file that an attendee edits. */
 export interface Replacement {
@@ -27,14 +29,15 @@ export interface Replaced {
 }
 
 /** What a command is about to do: `plan.json` in its folder, next to the new files. */
-export interface ReplacementPlan {
+export type ReplacementPlan = v.InferOutput<typeof ReplacementPlan>;
+const ReplacementPlan = v.object({
   /** As it's typed. */
-  readonly command: string;
+  command: v.string(),
   /** The ids of the exercises. */
-  readonly ids: readonly string[];
+  ids: listOf(v.string()),
   /** Copies with a lower number were there before. */
-  readonly firstCopy: number;
-}
+  firstCopy: v.number(),
+});
 
 /**
  * Replaces attempts and keeps them. It can be killed at any moment, because of the order of its steps:
@@ -89,7 +92,7 @@ function prepare(folder: string, plan: ReplacementPlan, toWrite: readonly Replac
  * finished.
  */
 export function planIn(folder: string): ReplacementPlan | undefined {
-  return tryToGet(() => JSON.parse(readFileSync(join(folder, PLAN), 'utf8')) as ReplacementPlan);
+  return tryToGet(() => parseJson(readFileSync(join(folder, PLAN), 'utf8'), ReplacementPlan).value);
 }
 
 /** Puts the new file in place. False if there's a file already: somebody may have saved it just now. */

@@ -1,5 +1,6 @@
 import { hash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
+import * as v from 'valibot';
 import { withoutMarks } from '../../teaching/attempt/stub-marks.ts';
 import { type Exercise } from '../exercises/catalog.ts';
 import { solutionOf } from '../exercises/solution.ts';
@@ -41,8 +42,7 @@ export function rememberTaken(code: string): void {
 }
 
 function taken(): readonly string[] {
-  const digests = rememberedJson<unknown>(TAKEN);
-  return Array.isArray(digests) ? digests : [];
+  return rememberedJson(TAKEN, v.array(v.string())) ?? [];
 }
 
 function digestOf(code: string): string {

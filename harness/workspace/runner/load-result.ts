@@ -3,6 +3,7 @@ import { basename } from 'node:path';
 import { cannotLoad, findLoadError } from '../../teaching/attempt/load-exports.ts';
 import { attemptFile } from '../exercises/attempt-file.ts';
 import { realPath } from '../../base/platform/real-path.js';
+import { formatBytes, LIMITS } from '../../teaching/attempt/limits.ts';
 
 // A worker doesn't read an attempt. Its parent does that, and hands over the text or the reason why there's none.
 
@@ -42,12 +43,11 @@ function troubleAt(path: string): string | undefined {
     if (file.isDirectory()) return undefined;
     const isSame = basename(realPath(path)).toLowerCase() === basename(path).toLowerCase();
     if (!file.isFile() || !isSame) return "is a link or a device, so it isn't read.";
-    return file.size > MAX_BYTES ? "has more than a megabyte, so it isn't read." : undefined;
+    return file.size > LIMITS.attemptBytes ? TOO_LONG : undefined;
   } catch {
     // `attemptFile` says what's wrong.
     return undefined;
   }
 }
 
-/** The longest solution has a fiftieth of it. */
-export const MAX_BYTES = 1_000_000;
+const TOO_LONG = `has more than ${formatBytes(LIMITS.attemptBytes)}, so it isn't read.`;

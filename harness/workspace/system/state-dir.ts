@@ -1,21 +1,39 @@
 // Reads and writes the small files in `.kata/` with which commands remember things, such as progress. Errors are
 // ignored, because the kata has to work in a read-only checkout, too.
-import { mkdirSync, readFileSync } from 'node:fs';
+import { hash } from 'node:crypto';
+import { mkdirSync, readFileSync, renameSync } from 'node:fs';
 import { join } from 'node:path';
-import { environment } from '../../base/invocation.js';
+import type { GenericSchema, InferOutput } from 'valibot';
+import { environment, printError } from '../../base/invocation.js';
 import { STATE_DIR } from './paths.js';
 import { writeAtomically } from './write-atomically.ts';
 import { removeFile } from '../../base/platform/files.js';
 import { tryToGet } from './try-to-get.ts';
+import { parseJson } from '../../teaching/attempt/parse-json.ts';
+import { paragraph } from '../terminal/paragraph.ts';
+import { visible } from '../terminal/visible.ts';
 
 /** The text of a file in `.kata`. Undefined if there's none. */
 export function readStateFile(name: string): string | undefined {
   return tryToGet(() => readFileSync(join(STATE_DIR, name), 'utf8'));
 }
 
-/** The parsed contents of a JSON file in `.kata`. Undefined if it's missing or damaged. */
-export function rememberedJson<Value>(name: string): Value | undefined {
-  return tryToGet(() => JSON.parse(readStateFile(name) ?? '') as Value);
+/** The contents of a JSON file in `.kata`. Undefined if it's missing or damaged. A damaged one is named, and put aside. */
+export function rememberedJson<Schema extends GenericSchema>(
+  name: string,
+  schema: Schema,
+): InferOutput<Schema> | undefined {
+  const text = readStateFile(name);
+  const { value, fault } = text === undefined ? {} : parseJson(text, schema);
+  if (fault === undefined) return value;
+  change(() => {
+    const kept = `damaged-${hash('sha256', text!).slice(0, 6)}-${name}`;
+    renameSync(join(STATE_DIR, name), join(STATE_DIR, kept));
+    printError(
+      `\n${paragraph(visible(`.kata/${name} is damaged: ${fault}. We go on without it, and have kept it as .kata/${kept}`))}\n`,
+    );
+  });
+  return undefined;
 }
 
 /** Writes a file in `.kata` in one step, so that a kill leaves the old text or the new one. */

@@ -1,4 +1,4 @@
-import { stripVTControlCharacters } from 'node:util';
+import stringWidth from 'string-width';
 
 /**
  * Rows of text in columns, each as wide as its widest cell. Colours take no room. Numbers are easier to
@@ -9,13 +9,12 @@ import { stripVTControlCharacters } from 'node:util';
  * ```
  */
 export function columns(rows: readonly (readonly string[])[], right = Infinity): string {
-  const widthOf = (cell: string) => stripVTControlCharacters(cell).length;
   const widths = (rows[0] ?? []).map((_, i) =>
-    Math.max(...rows.map((row) => widthOf(row[i] ?? ''))),
+    Math.max(...rows.map((row) => stringWidth(row[i] ?? ''))),
   );
   const line = (row: readonly string[]) =>
     row.map((cell, i) => {
-      const room = ' '.repeat((widths[i] as number) - widthOf(cell));
+      const room = ' '.repeat((widths[i] as number) - stringWidth(cell));
       return i < right ? ` ${cell}${room}` : ` ${room}${cell}`;
     });
   return rows.map((row) => line(row).join(' ').trimEnd()).join('\n');

@@ -1,9 +1,9 @@
 // The data of the game "Catch the bugs" that this page shows. ../case.ts collected it when the page was built.
 import type { Case } from '../mutants.ts';
-import { element } from '../../../web/dom.ts';
+import { embeddedJson } from '../../../web/dom.ts';
 
 /** All games of this page. */
-const cases = JSON.parse(element('data').textContent ?? '') as readonly Case[];
+const cases = embeddedJson<readonly Case[]>('data');
 
 /** The game of the exercise that the address names, as in `catch.html?05`, or else the first one. */
 export const exercise =

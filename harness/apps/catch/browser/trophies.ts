@@ -1,22 +1,22 @@
 // What the browser stores of a player of "Catch the bugs": the best run, and the titles of all bugs that any run has
 // caught (the collection).
+import * as v from 'valibot';
 import { kataStore } from '../../../web/storage.ts';
 import { exercise } from './case.ts';
 
-export interface Best {
-  readonly bugs: number;
-  readonly rows: number;
+export type Best = v.InferOutput<typeof Best>;
+const Best = v.object({
+  bugs: v.number(),
+  rows: v.number(),
   /** The hash of the run's address, which has its schedule. */
-  readonly hash: string;
-}
+  hash: v.pipe(v.string(), v.startsWith('#')),
+});
 
 const BEST = `catch:${exercise.title}`;
 const COLLECTION = `catch:${exercise.title}:caught`;
 
 export function readBestRun(): Best | undefined {
-  const { bugs, rows, hash } = kataStore.getJson<Partial<Best>>(BEST) ?? {};
-  const isWhole = typeof bugs === 'number' && typeof rows === 'number' && hash?.startsWith?.('#');
-  return isWhole ? { bugs, rows, hash: hash as string } : undefined;
+  return kataStore.getJson(BEST, Best);
 }
 
 /**
@@ -30,8 +30,7 @@ export function keepBest(now: Best): void {
 }
 
 export function collection(): ReadonlySet<string> {
-  const titles = kataStore.getJson<readonly string[]>(COLLECTION);
-  return new Set(Array.isArray(titles) ? titles : []);
+  return new Set(kataStore.getJson(COLLECTION, v.array(v.string())));
 }
 
 export function addTrophies(titles: readonly string[]): void {

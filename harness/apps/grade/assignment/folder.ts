@@ -4,7 +4,6 @@ import { existsSync, readFileSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { removeFile } from '../../../base/platform/files.js';
 import { UserError } from '../../../base/user-error.js';
-import { savedText } from '../../../teaching/attempt/saved-text.ts';
 import {
   formatPath,
   typedPath,
@@ -24,6 +23,7 @@ import { withGroups } from './groups.ts';
 import { type MarksTable, readMarksTable } from './marks-table.ts';
 import { findOtherTables, type OtherTable } from './other-tables.ts';
 import { decisionsIn } from './table-decisions.ts';
+import { exactText } from '../../../workspace/system/exact-text.ts';
 
 export interface OpenAssignment {
   readonly paths: ReturnType<typeof pathsBeside>;
@@ -46,7 +46,7 @@ export function openAssignment(typed: string): OpenAssignment {
       'save assignment.txt with a line for each exercise, as docs/teaching/grading.md shows',
     );
   const paths = pathsBeside(exists(typed) ? typed : path);
-  const settings = parseAssignment(paths.settings, savedText(bytes));
+  const settings = parseAssignment(paths.settings, exactText(bytes, paths.settings));
   if (!exists(paths.handIns) || liesIn(paths.settings, paths.handIns))
     throw new UserError(
       `${paths.handIns} has to be a folder with nothing but the students' files.`,

@@ -38,7 +38,9 @@ export async function gradeAssignment(typed: string, given: GradeOptions): Promi
   ]);
   const opened = openAssignment(typed);
   const delimiter = given.semicolons ? ';' : (opened.table.delimiter ?? ',');
-  const assignment = takeOverStoredFiles(opened, delimiter) ? openAssignment(typed) : opened;
+  const assignment = (await takeOverStoredFiles(opened, delimiter))
+    ? openAssignment(typed)
+    : opened;
   const { paths, table } = assignment;
   REMARKS.say(describeSettings(assignment));
   if (given.part) return judgePart(assignment, given.part);
@@ -62,7 +64,7 @@ export async function gradeAssignment(typed: string, given: GradeOptions): Promi
 
 async function judgePart(assignment: OpenAssignment, part: ClassPart): Promise<boolean> {
   const job = { ...assignment.job, options: { ...assignment.job.options, part } };
-  await gradeClass(job, findHandIns(job));
+  await gradeClass(job, await findHandIns(job));
   job.say(
     `The verdicts are in ${await saveVerdicts(assignment, part)}. Copy all parts into one such folder, and run this there without --part.`,
   );

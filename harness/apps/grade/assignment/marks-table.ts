@@ -4,11 +4,11 @@ import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { UserError } from '../../../base/user-error.js';
-import { spreadsheet } from '../../../engine/text/csv.ts';
+import { spreadsheet } from '../../../workspace/system/csv.ts';
 import { workingDirectory } from '../../../workspace/exercises/typed-path.ts';
 import { writeAtomically } from '../../../workspace/system/write-atomically.ts';
 import { realPathOf } from '../reports/outputs.ts';
-import { lineError, readSheet, type SheetRow } from '../sheet.ts';
+import { findHeader, lineError, readSheet, type SheetRow } from '../sheet.ts';
 
 /** A table that lacks these gets them at its end, where they move no cell of a colleague's rows. */
 const SUMMARY_TITLES = ['sent late', 'final mark'] as const;
@@ -50,7 +50,7 @@ export function readMarksTable(file: string): MarksTable {
   if (!existsSync(resolve(workingDirectory(), file)))
     return { file, delimiter: undefined, head: [MARKS_TITLES], titles: MARKS_TITLES, rows: [] };
   const { rows: all, delimiter } = readSheet(file);
-  const header = findHeader(all) ?? all[0];
+  const header = findHeader(all, countMarksTitles) ?? all[0];
   if (header === undefined)
     throw new UserError(
       `${file} is empty, so your decisions may be lost.`,
@@ -74,9 +74,11 @@ export function readMarksTable(file: string): MarksTable {
   return { file, delimiter, head, titles: [...titles, ...more], rows };
 }
 
-/** Sorting a whole sheet may have moved the header below some rows. */
-export function findHeader(rows: readonly SheetRow[]): SheetRow | undefined {
-  return rows.find((row) => lowered(row).includes('mark') && lowered(row).includes('person'));
+/** For `findHeader`. The other titles don't count, so that a missing one is named. */
+export function countMarksTitles(cells: readonly string[]): number {
+  return Number(
+    ['person', 'mark'].every((title) => cells.some((it) => it.toLowerCase() === title)),
+  );
 }
 
 function lowered({ cells }: SheetRow): readonly string[] {

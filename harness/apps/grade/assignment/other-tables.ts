@@ -7,11 +7,19 @@ import { tryToGet } from '../../../workspace/system/try-to-get.ts';
 import { type Item, itemAt, itemsIn } from '../hand-ins/item.ts';
 import type { DoubtedDecision } from '../marks/decisions.ts';
 import { peopleCalled } from '../roster/typed-names.ts';
-import { rowsIn, type SheetRow } from '../sheet.ts';
-import { findHeader, type MarksRow, type MarksTable, namedCells, unsigned } from './marks-table.ts';
+import { findHeader, parseSheet, type SheetRow } from '../sheet.ts';
+import {
+  countMarksTitles,
+  type MarksRow,
+  type MarksTable,
+  namedCells,
+  unsigned,
+} from './marks-table.ts';
 import { isSameCell } from './misplaced-numbers.ts';
 import { readTakenOver } from './take-over/stored-files.ts';
 import type { CurrentVersion } from './versions.ts';
+import { LIMITS } from '../../../teaching/attempt/limits.ts';
+import { savedText } from '../../../teaching/attempt/saved-text.ts';
 
 export interface OtherTable {
   readonly file: string;
@@ -38,7 +46,13 @@ export function findOtherTables(table: MarksTable): readonly OtherTable[] {
     // Excel's lock files begin with ~$.
     if (item === own || !SPREADSHEET.test(item.name) || item.name.startsWith('~$')) return [];
     const file = join(folder, item.name);
-    const sheet = TEXT.test(file) && tryToGet(() => rowsIn(file));
+    // Keys and numbers are the same in every code page, so a copy that isn't UTF-8 is compared too.
+    const isText = TEXT.test(file) && item.size <= LIMITS.tableBytes;
+    const text = isText && tryToGet(() => savedText(item.read()));
+    const sheet =
+      typeof text === 'string' &&
+      !text.includes('\0') &&
+      tryToGet(() => parseSheet(text, file).rows);
     if (sheet) {
       const rows = copiedRowsIn(sheet);
       const missed = rows.flatMap((row) => findMissedCells(row, table));
@@ -79,10 +93,10 @@ export function doubtOtherTable(
 
 /** None if the sheet is some other table. */
 function copiedRowsIn(sheet: readonly SheetRow[]): readonly CopiedRow[] {
-  const titles = findHeader(sheet)?.cells.map((cell) => cell.toLowerCase());
+  const titles = findHeader(sheet, countMarksTitles)?.cells.map((cell) => cell.toLowerCase());
   if (!titles?.includes('key')) return [];
   return sheet
-    .filter((row) => !findHeader([row]))
+    .filter(({ cells }) => countMarksTitles(cells) === 0)
     .map(({ line, cells }) => ({ line, ...namedCells(cells, titles) }));
 }
 

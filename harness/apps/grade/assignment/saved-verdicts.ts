@@ -2,6 +2,7 @@
 // Later runs use those that are about the same code, tests and seed, and judge the rest.
 import { readdirSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
+import * as v from 'valibot';
 import { plural } from '../../../engine/text/plural.ts';
 import { savedText } from '../../../teaching/attempt/saved-text.ts';
 import { checkFiles, filesAt } from '../../../workspace/exercises/check-files.ts';
@@ -9,24 +10,22 @@ import { privatePartOf } from '../../../workspace/exercises/private-tests.ts';
 import { workingDirectory } from '../../../workspace/exercises/typed-path.ts';
 import { ROOT } from '../../../workspace/system/paths.js';
 import { tryToGet } from '../../../workspace/system/try-to-get.ts';
-import { type ExerciseGrade, knownGrades } from '../judging/grade-checkout.ts';
-import type { ClassPart } from '../parts.ts';
+import { knownGrades } from '../judging/grade-checkout.ts';
+import { type ClassPart, PrintedGrade } from '../parts.ts';
 import { questionKey } from '../questions/answers.ts';
-import {
-  isFilledText,
-  type JsonShape,
-  readMemoryFile,
-  writeMemoryFile,
-} from '../record/json-file.ts';
+import { readMemoryFile, writeMemoryFile } from '../record/json-file.ts';
 import type { AssignmentFile } from './assignment-file.ts';
 import type { OpenAssignment } from './folder.ts';
+import { FilledText, listOf } from '../../../teaching/attempt/parse-json.ts';
 
-interface SavedVerdict {
+type SavedVerdict = v.InferOutput<typeof SavedVerdict>;
+const SavedVerdict = v.strictObject({
   /** Its key among the `knownGrades`. */
-  readonly code: string;
-  readonly tests: string;
-  readonly grade: ExerciseGrade;
-}
+  code: FilledText,
+  tests: FilledText,
+  grade: PrintedGrade,
+});
+const SavedPart = v.strictObject({ verdicts: listOf(SavedVerdict) });
 
 /** Saves what this command has judged, and returns the file. */
 export async function saveVerdicts(
@@ -50,11 +49,7 @@ export function useSavedVerdicts({ paths, settings, job }: OpenAssignment): void
   const next = 'delete that file, and its hand-ins are judged again';
   const saved = names
     .filter((name) => /^[^.].*\.json$/.test(name))
-    .flatMap(
-      (name) =>
-        readMemoryFile<{ verdicts: SavedVerdict[] }>(join(paths.parts, name), SHAPE, next)
-          ?.verdicts ?? [],
-    );
+    .flatMap((name) => readMemoryFile(join(paths.parts, name), SavedPart, next)?.verdicts ?? []);
   if (saved.length === 0) return;
   const versions = testVersions(settings);
   const fitting = saved.filter(({ tests, grade }) => tests === versions.get(grade.id));
@@ -83,11 +78,3 @@ function testVersions({ exercises, seed }: AssignmentFile): ReadonlyMap<string, 
     }),
   );
 }
-
-const SHAPE: JsonShape = {
-  verdicts: {
-    code: isFilledText,
-    tests: isFilledText,
-    grade: (grade) => Array.isArray(Object(grade).guarantees),
-  },
-};

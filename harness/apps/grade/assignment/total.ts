@@ -2,7 +2,7 @@
 import { basename, join, resolve } from 'node:path';
 import { oncePerCommand, print } from '../../../base/invocation.js';
 import { UserError } from '../../../base/user-error.js';
-import { spreadsheet } from '../../../engine/text/csv.ts';
+import { spreadsheet } from '../../../workspace/system/csv.ts';
 import { numberOf } from '../../../workspace/exercises/catalog.ts';
 import { formatPath, workingDirectory } from '../../../workspace/exercises/typed-path.ts';
 import { save } from '../../../workspace/system/save.ts';
@@ -77,7 +77,7 @@ async function gradeOne(assignment: OpenAssignment): Promise<GradedAssignment> {
   const say = (sentences: string) => oncePerCommand(sentences, () => REMARKS.say(sentences));
   const job = { ...assignment.job, say };
   useSavedVerdicts(assignment);
-  const { grades, results } = await gradeClass(job, findHandIns(job));
+  const { grades, results } = await gradeClass(job, await findHandIns(job));
   // Moodle gives a student another id in each assignment, but its list may have their email address.
   const identify = ({ id, name, returnTo }: Graded) =>
     (job.roster?.platform ?? returnTo?.platform) === 'Moodle'

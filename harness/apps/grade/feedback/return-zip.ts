@@ -2,12 +2,12 @@
 // page to its student. return-address.ts decides the names in the ZIP.
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import AdmZip from 'adm-zip';
 import { removeFile } from '../../../base/platform/files.js';
 import { save } from '../../../workspace/system/save.ts';
 import type { Graded } from '../judging/grade-checkout.ts';
 import { uploadNamed } from '../hand-ins/platforms.ts';
 import { ZIP_NAMES } from './return-address.ts';
+import { writeZip } from '../../../teaching/attempt/zip.ts';
 
 /** Somebody, and the page that goes back to them. It's headed with their group's name, if they have one. */
 export interface Recipient extends Pick<
@@ -18,8 +18,12 @@ export interface Recipient extends Pick<
 }
 
 /** Writes the ZIP for a platform's importer, in place of an earlier one. Returns what the instructor has to hear. */
-export function writeReturnZip(folder: string, people: readonly Recipient[]): readonly string[] {
-  return Object.entries(ZIP_NAMES).flatMap(([platform, file]) => {
+export async function writeReturnZip(
+  folder: string,
+  people: readonly Recipient[],
+): Promise<readonly string[]> {
+  const sentences: string[] = [];
+  for (const [platform, file] of Object.entries(ZIP_NAMES)) {
     const addressed = people.filter(({ returnTo }) => returnTo?.platform === platform);
     // A page goes out only if it has the final mark of everybody who gets it.
     const included = addressed.filter((one) =>
@@ -28,9 +32,9 @@ export function writeReturnZip(folder: string, people: readonly Recipient[]): re
       ),
     );
     const missing = people.filter((each) => !included.includes(each)).map(({ name }) => name);
-    const sentences: string[] = [];
     if (included.length > 0) {
-      save(join(folder, file), zipped(new Map(included.map(entryOf))));
+      const zip = await writeZip(new Map(await Promise.all(included.map(entryOf))));
+      save(join(folder, file), await zip.bytes());
       sentences.push(`To return the pages, upload ${file} from that folder to ${platform}.`);
     } else if (existsSync(join(folder, file))) {
       removeFile(join(folder, file));
@@ -40,8 +44,8 @@ export function writeReturnZip(folder: string, people: readonly Recipient[]): re
       sentences.push(
         `No page goes through ${platform} to ${missing.join('; ')}. docs/teaching/feedback.md says why.`,
       );
-    return sentences;
-  });
+  }
+  return sentences;
 }
 
 /** The platform through which somebody handed in, even if no page can go back that way. */
@@ -63,20 +67,17 @@ function fileIdIn(address: Recipient['returnTo']): number | undefined {
   return address && uploadNamed(address.path)?.serial;
 }
 
-function entryOf(person: Recipient): readonly [path: string, content: Buffer] {
+async function entryOf(
+  person: Recipient,
+): Promise<readonly [path: string, content: string | Uint8Array]> {
   const { path } = person.returnTo!;
-  const page = Buffer.from((needsRenaming(person) ? FIRST_LINE : '') + person.page);
-  return [path, path.endsWith('.zip') ? zipped(new Map([['feedback.html', page]])) : page];
+  const page = (needsRenaming(person) ? FIRST_LINE : '') + person.page;
+  if (!path.endsWith('.zip')) return [path, page];
+  return [path, await (await writeZip([['feedback.html', page]])).bytes()];
 }
 
 function needsRenaming({ returnTo }: Recipient): boolean {
   return returnTo?.platform === 'Canvas' && returnTo.path.endsWith('.html');
-}
-
-function zipped(files: ReadonlyMap<string, Buffer>): Buffer {
-  const zip = new AdmZip();
-  for (const [path, content] of files) zip.addFile(path, content);
-  return zip.toBuffer();
 }
 
 const FIRST_LINE = '<!-- Your feedback: rename this file to feedback.html, and open it. -->\n';

@@ -1,10 +1,13 @@
 // Recognises archives among the hand-ins, and presents a ZIP, a tar file or a `my-kata.json` as a folder that search.ts
 // can walk through.
+import { openAsBlob } from 'node:fs';
 import { isJsonDownload, jsonEntries } from '../../../workspace/exercises/downloaded-attempts.ts';
-import { CUT_OR_DAMAGED, TOO_LARGE, zipEntries } from '../../../workspace/system/zip-entries.ts';
-import { type Item, refuseItem } from './item.ts';
+import { type Item, refuseItem, START_BYTES } from './item.ts';
 import { tarEntries } from './tar-entries.ts';
 import { tryToGet } from '../../../workspace/system/try-to-get.ts';
+import { TooLarge } from '../../../teaching/attempt/archive-errors.ts';
+import { formatBytes, LIMITS } from '../../../teaching/attempt/limits.ts';
+import { readZip } from '../../../teaching/attempt/zip.ts';
 
 export const ARCHIVE = /\.(zip|7z|rar|tar|tgz|tar(-\d+)?\.(gz|bz2|xz|zst))$/i;
 
@@ -19,32 +22,51 @@ export function isArchive(item: Item): boolean {
  *
  * @throws an error that says why the archive can't be opened
  */
-export function openArchive(archive: Item): { folder: Item; trouble: string | undefined } {
+export async function openArchive(
+  archive: Item,
+): Promise<{ folder: Item; trouble?: string | undefined }> {
   const format = formatOf(archive);
   if (format === 'other' || (!format && /\.(7z|rar)$/i.test(archive.name)))
     refuseItem('unpack it first');
-  if (archive.size > MAX_IN_ARCHIVE) refuseItem(TOO_LARGE);
-  const bytes = archive.read();
-  if (format === 'json')
-    return { folder: folderOf(archive.name, jsonEntries(bytes)), trouble: undefined };
-  try {
-    const { entries, trouble } =
-      format === 'zip' ? zipEntries(bytes, MAX_IN_ARCHIVE) : tarEntries(bytes, MAX_IN_ARCHIVE);
-    return { folder: folderOf(archive.name, entries), trouble };
-  } catch (error) {
-    const isLarge = (error as NodeJS.ErrnoException).code === 'ERR_BUFFER_TOO_LARGE';
-    return refuseItem(isLarge ? TOO_LARGE : CUT_OR_DAMAGED);
-  }
+  if (archive.size > LIMITS.archiveBytes) throw new TooLarge(formatBytes(LIMITS.archiveBytes));
+  await archive.unpack?.();
+  if (format === 'json') return { folder: folderOf(archive.name, jsonEntries(archive.read())) };
+  if (format === 'zip') return { folder: folderOf(archive.name, await zipItems(archive)) };
+  const { entries, trouble } = tarEntries(archive.read());
+  return { folder: folderOf(archive.name, entries), trouble };
+}
+
+async function zipItems(archive: Item): Promise<readonly Item[]> {
+  // On the disk, only the parts that are needed are read.
+  const file = archive.path
+    ? await openAsBlob(archive.path)
+    : new Blob([archive.read() as Buffer<ArrayBuffer>]);
+  return (await readZip(file, LIMITS.archiveBytes)).map((entry) => {
+    let content: Buffer | Error = new Error(`${entry.name} isn't unpacked`);
+    return {
+      name: entry.name,
+      size: entry.size,
+      read: (length) =>
+        content instanceof Error ? refuseItem(content.message) : content.subarray(0, length),
+      async unpack(length) {
+        if (!(content instanceof Error) && content.length === entry.size) return;
+        content = await entry.read(length).then(
+          ({ buffer }) => Buffer.from(buffer),
+          (error: Error) => error,
+        );
+      },
+    };
+  });
 }
 
 /** Whether it's a `my-kata.json`, which "Download all" gave in older releases. */
 export function isJsonArchive(item: Item): boolean {
-  return item.list === undefined && isJsonDownload(item.name, () => item.read(512));
+  return item.list === undefined && isJsonDownload(item.name, () => item.read(START_BYTES));
 }
 
 function formatOf(item: Item): string | undefined {
   if (isJsonArchive(item)) return 'json';
-  const start = tryToGet(() => item.read(512).toString('hex')) ?? '';
+  const start = tryToGet(() => item.read(START_BYTES).toString('hex')) ?? '';
   return Object.entries(SIGNATURES).find(([, pattern]) => pattern.test(start))?.[0];
 }
 
@@ -75,5 +97,3 @@ const SIGNATURES = {
   tar: /^(1f8b|.{514}7573746172(00|202000))/,
   other: /^(526172211a07|377abcaf271c|fd377a585a00|425a683.3141|28b52ffd)/,
 };
-/** The most bytes in an archive, packed or unpacked. A checkout with its packages has half as many. */
-const MAX_IN_ARCHIVE = 300_000_000;

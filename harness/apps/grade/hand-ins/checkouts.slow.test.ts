@@ -23,9 +23,9 @@ function sample(command: string): Buffer {
 }
 
 /** Each name with the texts of its attempts, and the sentences about the rest. */
-function found(files: SampleFiles) {
+async function found(files: SampleFiles) {
   const room = folderWith(files);
-  const found = checkoutsIn(room);
+  const found = await checkoutsIn(room);
   const { checkouts, leftOut } = found;
   const isIncomplete =
     unownedQuestions(found).length > 0 || checkouts.some((it) => it.questions?.length);
@@ -48,12 +48,12 @@ function found(files: SampleFiles) {
   };
 }
 
-test('finds work however it was handed in', () => {
+test('finds work however it was handed in', async () => {
   expect(
-    found({
+    await found({
       [`01-ada/a/b/c/exercises/${ATTEMPT}`]: 'a',
-      'course.zip': zip({
-        'Jürgen/mine.zip': zip({
+      'course.zip': await zip({
+        'Jürgen/mine.zip': await zip({
           [`kata\\exercises\\${ATTEMPT.replace('/', '\\')}`]: 'b',
           [`kata/solutions/${ATTEMPT}`]: 'not theirs',
           [`__MACOSX/kata/exercises/${ATTEMPT}`]: 'no code',
@@ -71,28 +71,30 @@ test('finds work however it was handed in', () => {
   });
 });
 
-test('says what it leaves out', () => {
+test('says what it leaves out', async () => {
   expect(
-    found({
-      [`ada/${ATTEMPT}`]: 'a',
-      'bob.7z': '',
-      'bomb.zip': zip({ [ATTEMPT]: new Uint8Array(2_000_000) }),
-      'cleo.zip': zip({ 'essay.pdf': '' }),
-      'dan/notes.txt': '',
-    }).leftOut,
+    (
+      await found({
+        [`ada/${ATTEMPT}`]: 'a',
+        'bob.7z': '',
+        'bomb.zip': await zip({ [ATTEMPT]: new Uint8Array(2_000_000) }),
+        'cleo.zip': await zip({ 'essay.pdf': '' }),
+        'dan/notes.txt': '',
+      })
+    ).leftOut,
   ).toEqual([
     "bob.7z isn't graded: unpack it first.",
-    `bomb.zip/${ATTEMPT} isn't graded: it has more than a megabyte, so ask for a shorter one.`,
+    `bomb.zip/${ATTEMPT} isn't graded: it has more than 1 MB, so ask for a shorter one.`,
     "cleo.zip isn't graded: there are no exercises in it.",
     "dan isn't graded: there are no exercises in it.",
   ]);
 });
 
-test("names everybody in a course's archive, and finds work next to a checkout", () => {
+test("names everybody in a course's archive, and finds work next to a checkout", async () => {
   expect(
-    found({
+    await found({
       [ATTEMPT]: 'stray',
-      'course.zip': zip({
+      'course.zip': await zip({
         [`ada/exercises/${ATTEMPT}`]: 'stub',
         'ada/exercises/01-lamport-clock/lamport-clock copy.ts': 'a',
         'ada/lamport-clock.ts': 'a',
@@ -109,39 +111,55 @@ test("names everybody in a course's archive, and finds work next to a checkout",
   });
 });
 
-test('no name in an archive leads out of its temporary folder', () => {
+test('no name in an archive leads out of its temporary folder', async () => {
   const outside = makeTemporaryFolder();
   const name = `${'../'.repeat(9)}${outside}/${ATTEMPT}`;
-  found({ 'eve.zip': zip({ [name]: 'e', [`${outside}/${ATTEMPT}`]: 'e' }) });
+  await found({ 'eve.zip': await zip({ [name]: 'e', [`${outside}/${ATTEMPT}`]: 'e' }) });
   expect(readdirSync(outside)).toEqual([]);
 });
 
 describe('archives', () => {
-  test.each(Object.entries(SAMPLES))('%s', (command, { file, people }) => {
-    const rows = Object.fromEntries(people.map((name) => [`${file}/${name}`, 'mine']));
-    expect(found({ [file]: sample(command) })).toEqual({ ...rows, leftOut: [] });
+  test.each(Object.entries(SAMPLES).filter(([, { people }]) => people.length > 0))(
+    '%s',
+    async (command, { file, people }) => {
+      const rows = Object.fromEntries(people.map((name) => [`${file}/${name}`, 'mine']));
+      expect(await found({ [file]: sample(command) })).toEqual({ ...rows, leftOut: [] });
+    },
+  );
+
+  test("a tar file with names in Latin-1 is refused, so that Müller and Möller don't become one", async () => {
+    const { leftOut } = await found({
+      'a.tar': sample('tar, with names in Latin-1'),
+      [`cleo/${ATTEMPT}`]: 'c',
+    });
+    expect(leftOut).toEqual([
+      "a.tar isn't graded: the names in it aren't in UTF-8, so unpack it yourself.",
+    ]);
   });
 
-  test('a changed byte or a long file costs only that file', () => {
+  test('a changed byte or a long file costs only that file', async () => {
     const bytes = sample('zip -0');
     bytes.write('M', bytes.indexOf('mine'));
-    const long = zip({ [`eve/${ATTEMPT}`]: new Uint8Array(1_000_001), [`eve/${QUORUM}`]: 'e' });
-    expect(found({ 'a.zip': bytes, 'b.zip': long })).toEqual({
+    const long = await zip({
+      [`eve/${ATTEMPT}`]: new Uint8Array(1_000_001),
+      [`eve/${QUORUM}`]: 'e',
+    });
+    expect(await found({ 'a.zip': bytes, 'b.zip': long })).toEqual({
       'a.zip/ada': expect.stringContaining("it's damaged"),
       'a.zip/bob': 'mine',
       'b.zip/eve': 'e',
       leftOut: [
         `a.zip/ada/${ATTEMPT} isn't graded: it's damaged, so ask for it again.`,
-        expect.stringContaining(`b.zip/eve/${ATTEMPT} isn't graded: it has more than a megabyte`),
+        expect.stringContaining(`b.zip/eve/${ATTEMPT} isn't graded: it has more than 1 MB`),
       ],
       isIncomplete: true,
     });
   });
 
-  test('one with a password is named once', () => {
+  test('one with a password is named once', async () => {
     const bytes = sample('zip -0');
     for (let at = 0; (at = bytes.indexOf('PK\x01\x02', at + 1)) > 0;) bytes[at + 8] = 1;
-    expect(found({ 'a.zip': bytes, [`cleo/${ATTEMPT}`]: 'c' })).toEqual({
+    expect(await found({ 'a.zip': bytes, [`cleo/${ATTEMPT}`]: 'c' })).toEqual({
       cleo: 'c',
       'a.zip': expect.stringContaining('it has a password'),
       leftOut: ["a.zip isn't graded: it has a password, so unpack it yourself."],
@@ -151,11 +169,11 @@ describe('archives', () => {
 
   test.each(['zip -0', 'tar --format=ustar', 'bsdtar -z'])(
     '%s: no cut loses anybody silently',
-    (command) => {
+    async (command) => {
       const { file = '', people = [] } = SAMPLES[command] ?? {};
       const bytes = sample(command);
       for (let end = 0; end < bytes.length; end += bytes.length > 2_000 ? 128 : 16) {
-        const { isIncomplete, leftOut, ...rows } = found({
+        const { isIncomplete, leftOut, ...rows } = await found({
           [file]: bytes.subarray(0, end),
           [`cleo/${ATTEMPT}`]: 'c',
         });
@@ -170,17 +188,17 @@ describe('archives', () => {
 describe('one person is one row', () => {
   const stub = (number: string) => unwrittenStub(findExercise(number));
 
-  test('Canvas', () => {
+  test('Canvas', async () => {
     expect(
-      found({
-        'submissions.zip': zip({
+      await found({
+        'submissions.zip': await zip({
           'leeada_101_9001_majority-quorum.ts': 'a',
           'leeada_101_9002_lamport-clock.ts': 'first',
-          'leeada_LATE_202_9003_kata.zip': zip({ [`kata/exercises/${ATTEMPT}`]: 'b' }),
+          'leeada_LATE_202_9003_kata.zip': await zip({ [`kata/exercises/${ATTEMPT}`]: 'b' }),
           'anon_a1B2c_9004_lamport-clock.ts': 'c',
           'müllerjo_104_link.html': '',
         }),
-        'submissions (1).zip': zip({ 'leeada_LATE_101_10002_lamport-clock-1.ts': 'second' }),
+        'submissions (1).zip': await zip({ 'leeada_LATE_101_10002_lamport-clock-1.ts': 'second' }),
       }),
     ).toEqual({
       isIncomplete: true,
@@ -196,11 +214,17 @@ describe('one person is one row', () => {
     });
   });
 
-  test('Moodle, with and without folders', () => {
+  test('Moodle, with and without folders', async () => {
     expect(
-      found({
-        'Ada Lee_101_assignsubmission_file/one.zip': zip({ [QUORUM]: 'a', [ATTEMPT]: stub('01') }),
-        'Ada Lee_101_assignsubmission_file/two.zip': zip({ [QUORUM]: stub('00'), [ATTEMPT]: 'b' }),
+      await found({
+        'Ada Lee_101_assignsubmission_file/one.zip': await zip({
+          [QUORUM]: 'a',
+          [ATTEMPT]: stub('01'),
+        }),
+        'Ada Lee_101_assignsubmission_file/two.zip': await zip({
+          [QUORUM]: stub('00'),
+          [ATTEMPT]: 'b',
+        }),
         'Bo Kim_102_assignsubmission_file_/lamport-clock.ts': 'first',
         'Bo Kim_102_assignsubmission_file_/lamport-clock (1).ts': 'second',
         'Mu\u0308ller_103_assignsubmission_file_majority-quorum.ts': 'c',
@@ -215,15 +239,15 @@ describe('one person is one row', () => {
     });
   });
 
-  test('Blackboard', () => {
+  test('Blackboard', async () => {
     const upload = (who: string, day: string) =>
       `Lamport clock_1_${who}_attempt_2026-${day}-14-30-00`;
     expect(
-      found({
+      await found({
         [`${upload('ada_lee', '09-30')}.txt`]: 'receipt',
         [`${upload('ada_lee', '09-30')}_majority-quorum.ts`]: 'a',
         [`${upload('ada_lee', '09-30')}_lamport-clock.ts`]: 'first',
-        [`${upload('ada_lee', '10-01')}_kata.zip`]: zip({ [ATTEMPT]: 'second' }),
+        [`${upload('ada_lee', '10-01')}_kata.zip`]: await zip({ [ATTEMPT]: 'second' }),
         [`${upload('bo_lee', '10-01')}_lamport-clock.ts`]: 'b',
       }),
     ).toEqual({
@@ -233,27 +257,27 @@ describe('one person is one row', () => {
     });
   });
 
-  test('files that the shell has listed', () => {
+  test('files that the shell has listed', async () => {
     const names = ['leeada_101_9001_majority-quorum.ts', 'leeada_101_9002_lamport-clock.ts'];
     const folder = folderWith(Object.fromEntries(names.map((name) => [name, ''])));
-    const { checkouts } = checkoutsAmong(names.map((name) => join(folder, name)));
+    const { checkouts } = await checkoutsAmong(names.map((name) => join(folder, name)));
     expect(checkouts.map(({ name }) => name)).toEqual(['leeada']);
   });
 
-  test('names that people chose', () => {
+  test('names that people chose', async () => {
     expect(
-      found({
+      await found({
         'ada/majority-quorum.ts': 'a',
         'ada/lamport-clock.ts.txt': 'b',
-        'bob/00.zip': zip({ [QUORUM]: 'c' }),
-        'bob/lamport-clock.zip': zip({ 'LamportClock.ts': 'd' }),
+        'bob/00.zip': await zip({ [QUORUM]: 'c' }),
+        'bob/lamport-clock.zip': await zip({ 'LamportClock.ts': 'd' }),
         'cleo_majority_quorum.ts': 'e',
         'Cleo - Lamport Clock final.ts': 'f',
         'dan/exercises/01-lamport-clock/lamport_clock.ts': 'g',
         [`eve/exercises/${ATTEMPT}`]: stub('01'),
         'eve/lamport-clock.ts': 'h',
-        'student-01.zip': zip({ [ATTEMPT]: 'i' }),
-        'student-02.zip': zip({ [ATTEMPT]: 'j' }),
+        'student-01.zip': await zip({ [ATTEMPT]: 'i' }),
+        'student-02.zip': await zip({ [ATTEMPT]: 'j' }),
       }),
     ).toEqual({
       ada: 'a+b',
@@ -267,16 +291,16 @@ describe('one person is one row', () => {
     });
   });
 
-  test('an unclear name gets a question', () => {
+  test('an unclear name gets a question', async () => {
     expect(
-      found({
+      await found({
         'ada/majority-quorum.ts': 'a',
         'ada/clock.ts': 'b',
         'ada/lamport-clock.js': 'b',
         'bob/lamport-clock-new.ts': 'c',
         'bob/lamport-clock-final.ts': 'd',
-        'kata.zip': zip({ [ATTEMPT]: 'e' }),
-        'kata (1).zip': zip({ [ATTEMPT]: 'f' }),
+        'kata.zip': await zip({ [ATTEMPT]: 'e' }),
+        'kata (1).zip': await zip({ [ATTEMPT]: 'f' }),
       }),
     ).toEqual({
       ada: 'a',
@@ -297,19 +321,19 @@ describe('one person is one row', () => {
 describe("a room's list", () => {
   const list = JSON.stringify({ taught: [], people: [{ name: 'Ada', folder: 'p01' }] });
 
-  test('of an older room has the absent people in its table, also in an archive', () => {
+  test('of an older room has the absent people in its table, also in an archive', async () => {
     const table = `\uFEFF"name","folder","00"\n"Ada","p01",10\n"""Cleo"", '@home","",10\n`;
     const files = { 'day/room.json': list, 'day/room.csv': table, [`day/p01/${ATTEMPT}`]: 'a' };
-    expect(found({ 'room.zip': zip(files) })).toEqual({
+    expect(await found({ 'room.zip': await zip(files) })).toEqual({
       Ada: 'a',
       '"Cleo", @home': 'not handed in',
       leftOut: [],
     });
   });
 
-  test("renames nobody if it's a student's", () => {
+  test("renames nobody if it's a student's", async () => {
     expect(
-      found({ [`Ada/${ATTEMPT}`]: 'a', 'eve/room.json': list, [`eve/p01/${ATTEMPT}`]: 'e' }),
+      await found({ [`Ada/${ATTEMPT}`]: 'a', 'eve/room.json': list, [`eve/p01/${ATTEMPT}`]: 'e' }),
     ).toEqual({
       Ada: 'a',
       'eve/p01': 'e',

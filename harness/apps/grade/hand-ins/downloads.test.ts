@@ -9,8 +9,8 @@ import { checkoutsIn } from './checkouts.ts';
 const ID = '01-lamport-clock';
 const CLOCK = `${ID}/lamport-clock.ts`;
 
-function asZip(code: string): Buffer {
-  return zip({ [`exercises/${CLOCK}`]: code });
+async function asZip(code: string): Promise<Buffer> {
+  return await zip({ [`exercises/${CLOCK}`]: code });
 }
 
 function asJson(code: string, id = ID): Buffer {
@@ -23,17 +23,17 @@ function codeIn(folder: string | Error): string {
 }
 
 /** Each person's attempt at 01, or why they have none. */
-function attemptsAt(path: string): Record<string, string> {
-  const { checkouts } = checkoutsIn(path);
+async function attemptsAt(path: string): Promise<Record<string, string>> {
+  const { checkouts } = await checkoutsIn(path);
   return Object.fromEntries(checkouts.map(({ name, folder }) => [name, codeIn(folder)]));
 }
 
 describe.each([
   ['zip', asZip],
   ['json', asJson],
-])('my-kata.%s', (ending, download) => {
+])('my-kata.%s', (ending, download: (code: string) => Buffer | Promise<Buffer>) => {
   const name = `my-kata.${ending}`;
-  const damaged = download('c').subarray(0, -30);
+  const damage = async () => (await download('c')).subarray(0, -30);
   const refusal = expect.stringContaining(`${name} isn't graded: it's damaged`);
 
   test.each([
@@ -41,67 +41,70 @@ describe.each([
     ['Canvas', (who: string, id: number) => `${who}_${id}_900${id}_${name}`],
     ['Moodle', (who: string, id: number) => `${who}_${id}_assignsubmission_file/${name}`],
     ['flat Moodle', (who: string, id: number) => `${who}_${id}_assignsubmission_file_${name}`],
-  ])('goes to its student, and a damaged one costs nobody else: %s', (_, pathOf) => {
+  ])('goes to its student, and a damaged one costs nobody else: %s', async (_, pathOf) => {
     const files: SampleFiles = {
-      [pathOf('ada', 1)]: download('a'),
-      [pathOf('bob', 2)]: download('b'),
-      [pathOf('cleo', 3)]: damaged,
+      [pathOf('ada', 1)]: await download('a'),
+      [pathOf('bob', 2)]: await download('b'),
+      [pathOf('cleo', 3)]: await damage(),
     };
-    for (const path of [folderWith(files), saveSample('class.zip', zip(files))])
-      expect(attemptsAt(path)).toEqual({ ada: 'a', bob: 'b', cleo: refusal });
+    for (const path of [folderWith(files), saveSample('class.zip', await zip(files))])
+      expect(await attemptsAt(path)).toEqual({ ada: 'a', bob: 'b', cleo: refusal });
   });
 
-  test('may be renamed', () => {
-    const files = { [`ada.${ending}`]: download('a'), [`bob.${ending}`]: download('b') };
-    expect(Object.values(attemptsAt(folderWith(files)))).toEqual(['a', 'b']);
+  test('may be renamed', async () => {
+    const files = {
+      [`ada.${ending}`]: await download('a'),
+      [`bob.${ending}`]: await download('b'),
+    };
+    expect(Object.values(await attemptsAt(folderWith(files)))).toEqual(['a', 'b']);
   });
 
-  test("two of them aren't taken for one person's", () => {
-    const other = zip({ 'exercises/00-majority-quorum/majority-quorum.ts': 'b' });
-    const files = { [`mail/${name}`]: download('a'), 'mail/my-kata (1).zip': other };
-    const { checkouts, leftOut } = checkoutsIn(folderWith(files));
+  test("two of them aren't taken for one person's", async () => {
+    const other = await zip({ 'exercises/00-majority-quorum/majority-quorum.ts': 'b' });
+    const files = { [`mail/${name}`]: await download('a'), 'mail/my-kata (1).zip': other };
+    const { checkouts, leftOut } = await checkoutsIn(folderWith(files));
     expect(checkouts).toHaveLength(2);
     expect(leftOut).toEqual([expect.stringContaining("one person's?")]);
   });
 
-  test("one that was left in a clone is no second person, and the clone's file counts", () => {
-    const files = { [`ada/exercises/${CLOCK}`]: 'newer', [`ada/${name}`]: download('older') };
-    expect(attemptsAt(folderWith(files))).toEqual({ ada: 'newer' });
+  test("one that was left in a clone is no second person, and the clone's file counts", async () => {
+    const files = { [`ada/exercises/${CLOCK}`]: 'newer', [`ada/${name}`]: await download('older') };
+    expect(await attemptsAt(folderWith(files))).toEqual({ ada: 'newer' });
   });
 
-  test('is a hand-in on the command line, and works with --from', () => {
-    const folder = folderWith({ [name]: download('a') });
+  test('is a hand-in on the command line, and works with --from', async () => {
+    const folder = folderWith({ [name]: await download('a') });
     expect(areResults([join(folder, name)])).toBe(false);
-    expect(Object.values(attemptsAt(join(folder, name)))).toEqual(['a']);
-    expect(codeIn(attemptsFolder(name, folder))).toBe('a');
-    expect(codeIn(attemptsFolder('.', folder))).toBe('a');
-    expect(() => attemptsFolder(saveSample(name, damaged), folder)).toThrow(
+    expect(Object.values(await attemptsAt(join(folder, name)))).toEqual(['a']);
+    expect(codeIn(await attemptsFolder(name, folder))).toBe('a');
+    expect(codeIn(await attemptsFolder('.', folder))).toBe('a');
+    await expect(attemptsFolder(saveSample(name, await damage()), folder)).rejects.toThrow(
       `${name} can't be used: it's damaged`,
     );
   });
 });
 
-test('--from only unpacks the attempts, whatever else a file names', () => {
-  const repacked = zip({
+test('--from only unpacks the attempts, whatever else a file names', async () => {
+  const repacked = await zip({
     [`../../top/exercises/${CLOCK}`]: 'a',
     [`../../top/solutions/${CLOCK}`]: 'ours',
     [`__MACOSX/top/exercises/${CLOCK}`]: 'no code',
     '../../top/exercises/../...ts': 'outside',
   });
-  const folder = attemptsFolder(saveSample('Archive.zip', repacked), '.');
+  const folder = await attemptsFolder(saveSample('Archive.zip', repacked), '.');
   expect(readdirSync(folder, { recursive: true })).toEqual([ID, join(CLOCK)]);
   expect(codeIn(folder)).toBe('a');
   const json = saveSample('my-kata.json', asJson('outside', '../outside'));
-  expect(() => attemptsFolder(json, '.')).toThrow('there are no exercises in it');
+  await expect(attemptsFolder(json, '.')).rejects.toThrow('there are no exercises in it');
 });
 
-test("--from doesn't pick one person from a class's ZIP", () => {
+test("--from doesn't pick one person from a class's ZIP", async () => {
   for (const bob of [
     { [`bob/exercises/${CLOCK}`]: 'b' },
     { 'bob/lamport-clock.ts': 'b' },
-    { 'bob/my-kata.zip': asZip('b') },
+    { 'bob/my-kata.zip': await asZip('b') },
   ] as SampleFiles[]) {
-    const path = saveSample('class.zip', zip({ [`ada/exercises/${CLOCK}`]: 'a', ...bob }));
-    expect(() => attemptsFolder(path, '.')).toThrow("several people's work");
+    const path = saveSample('class.zip', await zip({ [`ada/exercises/${CLOCK}`]: 'a', ...bob }));
+    await expect(attemptsFolder(path, '.')).rejects.toThrow("several people's work");
   }
 });

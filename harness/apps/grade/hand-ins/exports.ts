@@ -4,14 +4,14 @@ import { oncePerCommand } from '../../../base/invocation.js';
 import { savedText } from '../../../teaching/attempt/saved-text.ts';
 import { type Exercise, exercises } from '../../../workspace/exercises/catalog.ts';
 import { unwrittenStub } from '../../../workspace/exercises/stub-in-git.ts';
-import { MAX_BYTES } from '../../../workspace/runner/load-result.ts';
 import { isTypeScript } from './file-names.ts';
 import type { Item } from './item.ts';
 import { tryToGet } from '../../../workspace/system/try-to-get.ts';
+import { LIMITS } from '../../../teaching/attempt/limits.ts';
 
 /** The exercise whose stub exports nearly the same names as this file. Undefined if none does, or two fit equally. */
 export function exerciseByExports(item: Item): Exercise | undefined {
-  if (!isTypeScript(item.name) || item.isLink || item.size > MAX_BYTES) return undefined;
+  if (!isTypeScript(item.name) || item.isLink || item.size > LIMITS.attemptBytes) return undefined;
   const own = exportsOf(tryToGet(() => savedText(item.read())) ?? '');
   if (own.size === 0) return undefined;
   const [best, second] = stubExports()

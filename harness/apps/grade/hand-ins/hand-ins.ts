@@ -19,12 +19,18 @@ export interface HandIns {
 }
 
 /** @throws UserError if the only folder isn't there, or a report for one person would have several */
-export function findHandIns({ typed, options, roster, decisions, list }: GradingJob): HandIns {
+export async function findHandIns({
+  typed,
+  options,
+  roster,
+  decisions,
+  list,
+}: GradingJob): Promise<HandIns> {
   const earlier = areResults(typed) ? joinResults(typed) : undefined;
   const isOneUpload = options.gradescope !== undefined && typed.length === 1 && !earlier && !roster;
-  const found = earlier
+  const found = await (earlier
     ? checkoutsAmong([])
-    : checkoutsAmong(typed, roster, { answers: decisions.answers, isOneUpload });
+    : checkoutsAmong(typed, roster, { answers: decisions.answers, isOneUpload }));
   const isForOne = formatsIn(options).length > 0;
   // A copy that somebody keeps in their checkout is no second person.
   const isOneCheckout = typed.length === 1 && found.checkouts[0]?.checkout === typed[0];

@@ -4,6 +4,7 @@ import { closeSync, lstatSync, openSync, readdirSync, readSync, statSync } from 
 import { basename, join } from 'node:path';
 import { UNREADABLE } from './left-out.ts';
 import { tryToGet } from '../../../workspace/system/try-to-get.ts';
+import { LIMITS } from '../../../teaching/attempt/limits.ts';
 
 /** A file or a folder, on the disk or in an archive. Its functions throw an error that says why they can't. */
 export interface Item {
@@ -17,6 +18,8 @@ export interface Item {
   readonly list?: (() => readonly Item[]) | undefined;
   /** Reads the file's content. With a `length`, only so many bytes from its start are needed. */
   read(length?: number): Buffer;
+  /** Only for a file in a ZIP, where `read` only has what this has unpacked before. If that fails, `read` says why. */
+  unpack?(length?: number): Promise<void>;
 }
 
 export function itemAt(path: string): Item {
@@ -46,10 +49,18 @@ export function itemsIn(folder: Item | undefined): readonly Item[] {
   return items.toSorted((a, b) => (a.name < b.name ? -1 : Number(a.name > b.name)));
 }
 
+/** Gets a folder's files ready to be read. Of one that's too long for an attempt, the start is enough to tell its format. */
+export async function unpackFiles(items: readonly Item[]): Promise<void> {
+  for (const item of items)
+    await item.unpack?.(item.size > LIMITS.attemptBytes ? START_BYTES : undefined);
+}
+
 /** Throws an error whose message completes the sentence "… isn't graded: …" for the instructor. */
 export function refuseItem(why: string): never {
   throw new Error(why);
 }
 
+/** The first block of a tar file, whose format is the slowest to show itself. */
+export const START_BYTES = 512;
 /** `__MACOSX` has the same folders as the archive that it came with, but no code. */
 const NO_WORK = /^(\.|node_modules$|__MACOSX$)/;

@@ -2,6 +2,7 @@
 // that isn't graded, with the reason, and the questions that the instructor has to answer about it.
 import { basename, join } from 'node:path';
 import type { Exercise } from '../../../workspace/exercises/catalog.ts';
+import { formatBytes, LIMITS } from '../../../teaching/attempt/limits.ts';
 
 /** A path that can lead into archives: the path on the command line, followed by the names from there to an item. */
 export type Way = readonly [typed: string, ...names: string[]];
@@ -55,7 +56,7 @@ export interface FileQuestion extends GradingQuestion {
 /** A file of a hand-in that isn't graded. */
 export interface OtherFile {
   readonly way: Way;
-  readonly item?: { readonly size: number; read(): Buffer } | undefined;
+  readonly item?: { readonly size: number; read(): Buffer; unpack?(): Promise<void> } | undefined;
 }
 
 /** A file that may hold an attempt which is missing. */
@@ -153,5 +154,5 @@ export function afterChoice(
 
 export const EMPTY = 'there are no exercises in it';
 export const EMPTY_FILE = "it's empty, so ask for it again";
-export const TOO_LONG = 'it has more than a megabyte, so ask for a shorter one';
+export const TOO_LONG = `it has more than ${formatBytes(LIMITS.attemptBytes)}, so ask for a shorter one`;
 export const UNREADABLE = "it's a link or can't be read, so ask for it again";

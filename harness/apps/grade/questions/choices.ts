@@ -1,11 +1,12 @@
 // A hand-in may have several files that could be the attempt at one exercise. This file lists those candidates, grades
 // the ones that don't count by default ("rivals"), and swaps in the one that the instructor has chosen by its letter in
 // the table of marks.
-import { existsSync } from 'node:fs';
+import { isUtf8 } from 'node:buffer';
+import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { attemptIn } from '../../../workspace/exercises/attempts-folder.ts';
 import type { Exercise } from '../../../workspace/exercises/catalog.ts';
-import { readUntrustedAttempt, MAX_BYTES } from '../../../workspace/runner/load-result.ts';
+import { readUntrustedAttempt } from '../../../workspace/runner/load-result.ts';
 import { save } from '../../../workspace/system/save.ts';
 import { makeTemporaryFolder } from '../../../workspace/system/temporary-folder.ts';
 import { tryToGet } from '../../../workspace/system/try-to-get.ts';
@@ -20,6 +21,7 @@ import {
   withCourseCap,
 } from '../judging/grade-checkout.ts';
 import { nameGradedFile, type OtherFile } from '../hand-ins/left-out.ts';
+import { LIMITS } from '../../../teaching/attempt/limits.ts';
 
 /** All files that may be one person's attempt at an exercise. */
 interface CandidateFiles {
@@ -58,7 +60,7 @@ export function choicesOf(
 ): readonly CandidateChoice[] {
   const contents = new Map<OtherFile['item'], Buffer | undefined>();
   const contentOf = (item: OtherFile['item']) => {
-    if (item && item.size <= MAX_COPIED_BYTES && !contents.has(item))
+    if (item && item.size <= LIMITS.documentBytes && !contents.has(item))
       contents.set(
         item,
         tryToGet(() => item.read()),
@@ -168,16 +170,20 @@ export async function gradeRivals(
 
 function codeIn(folder: Checkout['folder'], exercise: Exercise): Buffer | undefined {
   if (typeof folder !== 'string' || !existsSync(join(folder, exercise.id))) return undefined;
-  const read = readUntrustedAttempt(attemptIn(folder, exercise));
-  return 'value' in read ? Buffer.from(read.value) : undefined;
+  const path = attemptIn(folder, exercise);
+  const read = readUntrustedAttempt(path);
+  if (!('value' in read)) return undefined;
+  const bytes = readFileSync(path);
+  if (isUtf8(bytes) || !read.value.includes('\uFFFD')) return Buffer.from(read.value);
+  // The keys in marks.csv are hashes of this text, and for a file in a legacy code page they're made from Windows-1252.
+  return Buffer.from(new TextDecoder('windows-1252').decode(bytes).replaceAll(/\r\n?/g, '\n'));
 }
 
 function mayBeCode({ way, read }: Candidate): boolean {
   if (!/(?<!\.test)\.([mc]?[jt]sx?(\.(bak|old|orig))?|txt)$/i.test(way.at(-1) ?? '')) return false;
   const { length = 0 } = read() ?? {};
-  return length > 0 && length <= MAX_BYTES;
+  return length > 0 && length <= LIMITS.attemptBytes;
 }
 
 /** Each rival takes seconds to judge, so any beyond this number are only listed. */
 const MAX_RIVALS = 8;
-const MAX_COPIED_BYTES = 50_000_000;

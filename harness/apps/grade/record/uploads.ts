@@ -1,53 +1,51 @@
 // A record of what each uploaded mark was made of, so that a later run can say why it gives another one. No mark is
 // ever taken from this record.
+import * as v from 'valibot';
 import { type ExerciseGrade, type Graded, isThere } from '../judging/grade-checkout.ts';
 import { codePointsOf, nameOfScore, testedPointsOf } from '../marks/scores.ts';
-import {
-  absentOr,
-  hasShape,
-  isFilledText,
-  type JsonShape,
-  readMemoryFile,
-  writeMemoryFile,
-} from './json-file.ts';
-import { LAST_RUN_SHAPE, type LastRun } from './last-run.ts';
-
-export interface GradeRecord {
-  /** Oldest first. */
-  readonly marks: readonly UploadedMark[];
-  /** Only an assignment's folder has this, and not one that 0.14.0 graded last. */
-  readonly lastRun?: LastRun | undefined;
-  /** By a row's key, what `grade` last had for its cell `tests` in marks.csv. That shows what was typed over it. */
-  readonly shown?: Readonly<Record<string, string>> | undefined;
-}
-
-export interface UploadedMark {
-  /** Whether it was written to the upload or to the table of grades. */
-  readonly output: 'gradebook' | 'csv';
-  /** The id on the class list, or else the name. */
-  readonly student: string;
-  readonly mark: number;
-  readonly of: number;
-  readonly parts: readonly UploadedPart[];
-}
+import { readMemoryFile, writeMemoryFile } from './json-file.ts';
+import { LastRun } from './last-run.ts';
+import { FilledText, listOf } from '../../../teaching/attempt/parse-json.ts';
 
 /** All that decides what one exercise adds to a mark. */
-export interface UploadedPart {
-  readonly id: string;
-  readonly digest?: string | undefined;
-  readonly seed?: number | undefined;
+export type UploadedPart = v.InferOutput<typeof UploadedPart>;
+const UploadedPart = v.strictObject({
+  id: FilledText,
+  digest: v.optional(FilledText),
+  seed: v.optional(v.number()),
   /** What the tests gave. Undefined without a hand-in. */
-  readonly tested?: number | undefined;
-  readonly of: number;
-  readonly corrected?: number | undefined;
-  readonly penalty?: number | undefined;
-  readonly capped?: number | undefined;
-  readonly scoreName?: string | undefined;
+  tested: v.optional(v.number()),
+  of: v.number(),
+  corrected: v.optional(v.number()),
+  penalty: v.optional(v.number()),
+  capped: v.optional(v.number()),
+  scoreName: v.optional(FilledText),
   /** `45 of 90` or `excused`. */
-  readonly score?: string | undefined;
-  readonly scoreWeight?: number | undefined;
-  readonly weight: number;
-}
+  score: v.optional(FilledText),
+  scoreWeight: v.optional(v.number()),
+  weight: v.number(),
+});
+
+export type UploadedMark = v.InferOutput<typeof UploadedMark>;
+const UploadedMark = v.strictObject({
+  /** Whether it was written to the upload or to the table of grades. */
+  output: v.picklist(['gradebook', 'csv']),
+  /** The id on the class list, or else the name. */
+  student: FilledText,
+  mark: v.number(),
+  of: v.number(),
+  parts: listOf(UploadedPart),
+});
+
+export type GradeRecord = v.InferOutput<typeof GradeRecord>;
+const GradeRecord = v.strictObject({
+  /** Oldest first. */
+  marks: listOf(UploadedMark),
+  /** Only an assignment's folder has this, and not one that 0.14.0 graded last. */
+  lastRun: v.optional(LastRun),
+  /** By a row's key, what `grade` last had for its cell `tests` in marks.csv. That shows what was typed over it. */
+  shown: v.optional(v.record(v.string(), FilledText)),
+});
 
 export function toUploadedMark(
   output: UploadedMark['output'],
@@ -80,7 +78,7 @@ function partOf(grade: ExerciseGrade): UploadedPart {
 export function readRecord(file: string): GradeRecord {
   const next =
     "restore that file, or delete it, although the next run then can't tell what has changed";
-  return readMemoryFile<GradeRecord>(file, SHAPE, next) ?? { marks: [] };
+  return readMemoryFile(file, GradeRecord, next) ?? { marks: [] };
 }
 
 export function recordLastRun(file: string, lastRun: LastRun): void {
@@ -104,28 +102,3 @@ export function recordUploads(file: string, marks: readonly UploadedMark[]): voi
 export function uploadSubjectOf({ output, student, parts }: UploadedMark): string {
   return [output, student, ...parts.map(({ id }) => id)].join(' ');
 }
-
-const SHAPE: JsonShape = {
-  shown: absentOr((cells) => cells instanceof Object && Object.values(cells).every(isFilledText)),
-  lastRun: absentOr(hasShape(LAST_RUN_SHAPE)),
-  marks: {
-    output: isFilledText,
-    student: isFilledText,
-    mark: Number.isFinite,
-    of: Number.isFinite,
-    parts: {
-      id: isFilledText,
-      digest: absentOr(isFilledText),
-      seed: absentOr(Number.isFinite),
-      tested: absentOr(Number.isFinite),
-      of: Number.isFinite,
-      corrected: absentOr(Number.isFinite),
-      penalty: absentOr(Number.isFinite),
-      capped: absentOr(Number.isFinite),
-      scoreName: absentOr(isFilledText),
-      score: absentOr(isFilledText),
-      scoreWeight: absentOr(Number.isFinite),
-      weight: Number.isFinite,
-    },
-  },
-};

@@ -15,9 +15,9 @@ function rosterOf(...lines: readonly string[]): Roster {
 }
 
 /** Each row's name, with the hand-in that it's graded by, or why it has none. */
-function rowsOf(roster: Roster, ...handIns: readonly string[]): readonly string[] {
+async function rowsOf(roster: Roster, ...handIns: readonly string[]): Promise<readonly string[]> {
   const home = folderWith(Object.fromEntries(handIns.map((it) => [`${it}/lamport-clock.ts`, it])));
-  return checkoutsAmong([home], roster).checkouts.map(({ name, folder, isLate }) =>
+  return (await checkoutsAmong([home], roster)).checkouts.map(({ name, folder, isLate }) =>
     typeof folder === 'string'
       ? `${name}: ${readFileSync(join(folder, '01-lamport-clock/lamport-clock.ts'), 'utf8')}${isLate ? ', late' : ''}`
       : `${name}: ${folder.message}`,
@@ -31,9 +31,9 @@ const worksheet = rosterOf(
   'Participant 3,Bo,,Red,7.00,10.00,-',
 );
 
-test("Moodle's id decides, but a group's id isn't a person's", () => {
+test("Moodle's id decides, but a group's id isn't a person's", async () => {
   const names = ['Ada Kim_1', 'Red_2', 'Ada Lee_9'].map((it) => `${it}_assignsubmission_file`);
-  expect(rowsOf(worksheet, ...names)).toEqual([
+  expect(await rowsOf(worksheet, ...names)).toEqual([
     `Ada Lee (1): ${names[0]}, late`,
     'Ada Lee (2): not handed in',
     `Bo: ${names[1]}`,
@@ -108,7 +108,7 @@ test('says how it read a plain list', () => {
   );
 });
 
-test("GitHub Classroom's clones end in a login or a team", () => {
+test("GitHub Classroom's clones end in a login or a team", async () => {
   const roster = rosterOf(
     'identifier,github_username,github_id,name,group_name',
     'Ada,lee,1,,',
@@ -116,7 +116,7 @@ test("GitHub Classroom's clones end in a login or a team", () => {
     'Cleo,,,,',
     'Dan,kata,3,,Red',
   );
-  expect(rowsOf(roster, 'kata-lee', 'kata-bo-lee', 'kata-red')).toEqual([
+  expect(await rowsOf(roster, 'kata-lee', 'kata-bo-lee', 'kata-red')).toEqual([
     'Ada: kata-lee',
     'Bo: kata-bo-lee',
     'Cleo: not handed in',
@@ -124,9 +124,9 @@ test("GitHub Classroom's clones end in a login or a team", () => {
   ]);
 });
 
-test('a name fits in either order, and namesakes need their id', () => {
+test('a name fits in either order, and namesakes need their id', async () => {
   const roster = rosterOf('Müller, Ivo', 'Ada Lee,1001', 'Ada Lee,1002');
-  expect(rowsOf(roster, 'ivo_muller', 'ada-lee-1002', 'AdaLee')).toEqual([
+  expect(await rowsOf(roster, 'ivo_muller', 'ada-lee-1002', 'AdaLee')).toEqual([
     'Müller, Ivo: ivo_muller',
     expect.stringContaining('AdaLee fits Ada Lee (1001) and Ada Lee (1002).'),
     'Ada Lee (1002): ada-lee-1002',
@@ -134,8 +134,8 @@ test('a name fits in either order, and namesakes need their id', () => {
   ]);
 });
 
-test("a tutorial group shares nobody's own work", () => {
-  expect(rowsOf(rosterOf('name,group', 'Ada,A', 'Bo,A'), 'ada')).toEqual([
+test("a tutorial group shares nobody's own work", async () => {
+  expect(await rowsOf(rosterOf('name,group', 'Ada,A', 'Bo,A'), 'ada')).toEqual([
     'Ada: ada',
     'Bo: not handed in',
   ]);
@@ -157,9 +157,9 @@ test.each([
   ['ada_ex05.ts', 'ada_ex06.ts', 'bob-paxos.ts', 'bob-raft.ts'],
   ['liu_1_901_a.ts', 'wang_1_902_b.ts', 'project1_2_903_a.ts', 'project1_2_904_b.ts'],
   ['lab_1_901_ada_05.ts', 'lab_1_901_ada_06.ts', 'lab_1_902_bob_05.ts', 'lab_1_902_bob_06.ts'],
-])("without a list, %s and %s are one person's", (...names) => {
+])("without a list, %s and %s are one person's", async (...names) => {
   const files = names.map((name, i) => [name, unwrittenStub(findExercise(i % 2 ? '06' : '05'))]);
-  const { checkouts } = checkoutsAmong([folderWith(Object.fromEntries(files))]);
+  const { checkouts } = await checkoutsAmong([folderWith(Object.fromEntries(files))]);
   expect(checkouts.map(({ folder }) => readdirSync(String(folder)).length)).toEqual([2, 2]);
 });
 

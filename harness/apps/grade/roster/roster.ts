@@ -2,7 +2,7 @@
 // the instructor has made, or just a name on each line. The column titles tell which of those it is.
 import { UserError } from '../../../base/user-error.js';
 import { plural } from '../../../engine/text/plural.ts';
-import { lineError, rowsIn, type SheetRow } from '../sheet.ts';
+import { findHeader, lineError, rowsIn, type SheetRow } from '../sheet.ts';
 import { type ColumnRole, indexOfTitle, roleOf } from './roster-columns.ts';
 
 /** A class list. */
@@ -46,7 +46,7 @@ export interface Student extends SheetRow {
 export function readRoster(file: string): Roster {
   const wrong = (line: number, why: string) => lineError(file, line, why, NEXT);
   const all = rowsIn(file, NEXT).map(({ line, cells }) => ({ line, cells: cells.map(tidied) }));
-  const header = headerAmong(all);
+  const header = findHeader(all, countTitles);
   const titles = header?.cells ?? [];
   const platform = platformOf(titles);
   const skipped = all.filter((row) => row.line < (header?.line ?? 0) || isSum(row));
@@ -119,12 +119,9 @@ export function describeRoster({ file, platform, titles, students, skipped }: Ro
   ].join(' ');
 }
 
-/** The row with the most known titles, because a heading such as "Students" may stand above it. */
-function headerAmong(rows: readonly SheetRow[]): SheetRow | undefined {
-  const known = ({ cells }: SheetRow) => cells.filter(roleOf).length;
-  return rows
-    .filter(({ cells }) => cells.some((cell) => NAMING.has(roleOf(cell))))
-    .toSorted((a, b) => known(b) - known(a))[0];
+/** The known titles in a row, if one of them says who the students are. */
+function countTitles(cells: readonly string[]): number {
+  return cells.some((cell) => NAMING.has(roleOf(cell))) ? cells.filter(roleOf).length : 0;
 }
 
 /** Canvas lists the account with which teachers try out their course. A person of that name would have a student number. */
@@ -166,7 +163,8 @@ function plainStudent(row: SheetRow): Student {
   return { ...row, name, id, group: '', aliases: [id], isLate: false, isDraft: false };
 }
 
-function studentIn(
+/** Reads a row of a table whose header has these titles. */
+export function studentIn(
   row: SheetRow,
   titles: readonly string[],
   platform: Roster['platform'],

@@ -1,11 +1,9 @@
 // What `playground-build.ts` has packed into the page.
-import { element } from '../../../web/dom.ts';
+import { embeddedJson } from '../../../web/dom.ts';
 import { fromColumns } from '../columns.ts';
 import type { PageData } from './exercise.ts';
 
-const { typesFile, guides, player, libraryAddress, ...columns } = JSON.parse(
-  element('data').textContent,
-) as PageData;
+const { typesFile, guides, player, libraryAddress, ...columns } = embeddedJson<PageData>('data');
 
 export const exercises = fromColumns(columns);
 export { guides, libraryAddress, player, typesFile };

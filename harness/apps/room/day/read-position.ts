@@ -1,59 +1,46 @@
 // Checks a position that comes from a window or from the disk, where it may be damaged or belong to another plan.
+import * as v from 'valibot';
 import type { DayPlan } from '../plan/stop.ts';
-import {
-  type DayPosition,
-  findStop,
-  isArrival,
-  type StopTimer,
-  type StopVisit,
-} from './position.ts';
+import { type DayPosition, findStop, isArrival, type StopVisit } from './position.ts';
+import { WholeNumber } from '../../../teaching/attempt/parse-json.ts';
 
 /** Whether the value is a position, and the plan has all of its stops. */
 export function isDayPosition(plan: DayPlan, value: unknown): value is DayPosition {
-  const { revision, at, earlier, rest, visited = [] } = uncheckedFields<DayPosition>(value);
-  const { from, until, earlierMs } = uncheckedFields<DayPosition['rest']>(rest);
-  return (
-    isCount(revision) &&
-    [from, until, earlierMs].every(Number.isFinite) &&
-    Array.isArray(visited) &&
-    Array.isArray(earlier) &&
-    [at, ...earlier].every((visit) => isStopVisit(plan, visit))
-  );
+  return v.is(Position, value) && [value.at, ...value.earlier].every((visit) => fits(plan, visit));
 }
 
 export function isStopVisit(plan: DayPlan, value: unknown): value is StopVisit {
-  const {
-    stop,
-    fragment,
-    arrivedAt,
-    startedAt = 0,
-    timer,
-    restTimer,
-    taught,
-    origin,
-  } = uncheckedFields<StopVisit>(value);
+  return v.is(Visit, value) && fits(plan, value);
+}
+
+function fits(plan: DayPlan, { stop, timer, restTimer, origin }: StopVisit): boolean {
   const planned = plan.stops.find(({ id }) => id === stop);
-  const isDetour = planned === undefined || (isArrival(planned) && origin !== undefined);
+  const mayBeDetour = planned === undefined || isArrival(planned);
   return (
     findStop(plan, stop) !== undefined &&
-    (isDetour ? isStopVisit(plan, origin) : origin === undefined) &&
-    (fragment === 'last' || isCount(fragment)) &&
-    [arrivedAt, startedAt].every(Number.isFinite) &&
-    [timer, restTimer].every((each) => each === undefined || isTimer(plan, each)) &&
-    Array.isArray(taught) &&
-    taught.every((id) => typeof id === 'string')
+    (origin ? mayBeDetour && fits(plan, origin) : planned !== undefined) &&
+    [timer, restTimer].every((each) => !each || findStop(plan, each.stop)?.clock !== undefined)
   );
 }
 
-function isTimer(plan: DayPlan, value: unknown): boolean {
-  const { stop, startedAt, endsAt } = uncheckedFields<StopTimer>(value);
-  return findStop(plan, stop)?.clock !== undefined && [startedAt, endsAt].every(Number.isFinite);
-}
+const Count = v.pipe(WholeNumber, v.minValue(0));
+const Timer = v.object({ stop: v.string(), startedAt: v.number(), endsAt: v.number() });
 
-function isCount(value: unknown): boolean {
-  return Number.isSafeInteger(value) && (value as number) >= 0;
-}
+const Visit: v.GenericSchema<StopVisit> = v.object({
+  stop: v.string(),
+  fragment: v.union([Count, v.literal('last')]),
+  arrivedAt: v.number(),
+  startedAt: v.optional(v.number()),
+  timer: v.optional(Timer),
+  restTimer: v.optional(Timer),
+  taught: v.array(v.string()),
+  origin: v.optional(v.lazy(() => Visit)),
+});
 
-function uncheckedFields<Shape>(value: unknown): { readonly [Key in keyof Shape]?: unknown } {
-  return typeof value === 'object' && value !== null ? value : {};
-}
+const Position: v.GenericSchema<DayPosition> = v.object({
+  revision: Count,
+  at: Visit,
+  earlier: v.array(Visit),
+  visited: v.optional(v.array(v.string())),
+  rest: v.object({ from: v.number(), until: v.number(), earlierMs: v.number() }),
+});

@@ -23,3 +23,10 @@ test.each([
 test('a table without minutes is no agenda', () => {
   expect(agendasIn('## Open\n\n| minute | what |\n|-|-|\n| 0–1 | Read it. |\n')).toEqual([]);
 });
+
+test.each([
+  '| from | minutes | what |\n|-|-|-|\n| 9:00 | 10 | Welcome |\n| 9:10 | 1 h | Lunch |',
+  '| # | time | what |\n|-|-|-|\n| 1 | 10 | Welcome |\n| 2 | 30 | 01 |\n| 3 | 1 h | Lunch |',
+])('one odd cell names its row: %#', (table) => {
+  expect(agendasIn(`## My day\n\n${table}`)[0]?.fault).toMatch(/\| Lunch \|' has '1 h'/);
+});

@@ -16,6 +16,8 @@ export interface Agenda {
   /** What's typed after `--agenda`. */
   readonly name: string;
   readonly rows: readonly AgendaRow[];
+  /** Names the first row whose minutes aren't a whole number. Such an agenda can't be followed. */
+  readonly fault?: string | undefined;
 }
 
 export interface AgendaRow {
@@ -38,8 +40,8 @@ export function agendasIn(workshop: string): readonly Agenda[] {
   let title = '';
   for (const token of marked.lexer(workshop.replaceAll(/^(#+)(?=[^#\s])/gm, '$1 '))) {
     if (token.type === 'heading') title = (token as Tokens.Heading).text.replace(SUM, '');
-    const rows = token.type === 'table' ? rowsIn(token as Tokens.Table) : [];
-    if (rows.length > 0) agendas.push({ title, name: nameAgenda(title), rows });
+    const table = token.type === 'table' ? readTable(token as Tokens.Table) : undefined;
+    if (table) agendas.push({ title, name: nameAgenda(title), ...table });
   }
   return agendas;
 }
@@ -71,20 +73,28 @@ export function minutesOf(rows: readonly AgendaRow[]): number {
 }
 
 /**
- * The rows of a table, or none if it isn't an agenda. The minutes are in the second or else the first column, whichever
- * has only whole numbers, whatever its title. The next column says what happens, and the one before has the start.
+ * Undefined if a table isn't an agenda. The minutes are in the second or else the first column, whichever mostly has whole
+ * numbers, or is called so. The next column says what happens, and the one before has the start.
  */
-function rowsIn({ rows: cells }: Tokens.Table): readonly AgendaRow[] {
+function readTable({
+  header,
+  rows: cells,
+}: Tokens.Table): Pick<Agenda, 'rows' | 'fault'> | undefined {
   const table = cells.map((row) => row.map(({ text }) => text));
-  const isMinutes = (at: number) =>
-    table.some((row) => row[at]) && table.every((row) => MINUTES.test(row[at] ?? ''));
+  const isMinutes = (at: number) => {
+    const filled = table.map((row) => row[at]).filter((cell) => cell);
+    const share = filled.filter((cell) => MINUTES.test(cell!)).length / filled.length;
+    return share > 0.5 || (share > 0 && /^min(ut\w+|s)?\.?$/i.test(header[at]?.text ?? ''));
+  };
   const at = [1, 0].find(isMinutes);
-  if (at === undefined) return [];
+  if (at === undefined) return undefined;
+  const odd = table.find((row) => !MINUTES.test(row[at] ?? ''));
+  const fault = odd && `the row '| ${odd.join(' | ')} |' has '${odd[at]}' for its minutes`;
   const rows = table.map((row) => {
     const [from = '', what = ''] = [row[at - 1], row[at + 1]];
     return { from, minutes: Number.parseInt(row[at] ?? '') || 0, what, exercise: exerciseIn(what) };
   });
-  return rows.every(({ from }) => from === '') ? addedUp(rows) : rows;
+  return { rows: rows.every(({ from }) => from === '') ? addedUp(rows) : rows, fault };
 }
 
 /** The id of the exercise that a row names, by a link to its folder or by the number that the row begins with. */

@@ -20,6 +20,8 @@ import {
 import { draftTopic } from './deck-stops.ts';
 import { countNeededMinutes } from './draft.ts';
 import { BETWEEN_DECK, readMaterial, type TeachingMaterial } from './material.ts';
+import { exactText } from '../../../workspace/system/exact-text.ts';
+import { visible } from '../../../workspace/terminal/visible.ts';
 
 export class UnknownAgendaError extends UserError {}
 
@@ -37,19 +39,25 @@ export function chosenAgenda(
   readonly days: readonly Agenda[];
   readonly workshop: string;
 } {
-  const now = textOf(join(ROOT, WORKSHOP_PAGE));
+  const now = exactText(bytesOf(WORKSHOP_PAGE), WORKSHOP_PAGE);
   // The four days link to sections of WORKSHOP.md, which are printed with them.
-  const withFourDays = `${now}\n${textOf(join(ROOT, FOUR_DAYS_PAGE))}`;
+  const withFourDays = `${now}\n${exactText(bytesOf(FOUR_DAYS_PAGE), FOUR_DAYS_PAGE)}`;
   // An update that brings a new WORKSHOP.md sets an edited one aside, so the instructor's agenda may be in a copy.
   const earlier = copyNumbers(ROOT)
     .toReversed()
-    .map((number) => textOf(join(ROOT, COPIES, number, WORKSHOP_PAGE)));
+    .map((number) => savedText(bytesOf(COPIES, number, WORKSHOP_PAGE)));
   if (typed === undefined && course().isCustom)
     return { days: [makeCourseAgenda(readMaterial())], workshop: now };
   for (const workshop of [now, withFourDays, ...earlier]) {
     const days = agendasIn(workshop).filter((each) =>
       namesOf(each).includes(nameAgenda(typed ?? ONE_DAY)),
     );
+    const odd = days.find(({ fault }) => fault);
+    if (odd)
+      throw new UserError(
+        visible(`In the agenda '${odd.title}', ${odd.fault}.`),
+        `write a whole number there, such as 60, then ${command} --agenda ${nameAgenda(typed ?? ONE_DAY)}`,
+      );
     if (days.length > 0) return { days, workshop };
   }
   const names = [...new Set(agendasIn(withFourDays).map((each) => namesOf(each)[0]))];
@@ -59,8 +67,9 @@ export function chosenAgenda(
   );
 }
 
-function textOf(file: string): string {
-  return existsSync(file) ? savedText(readFileSync(file)) : '';
+function bytesOf(...path: readonly string[]): Uint8Array {
+  const file = join(ROOT, ...path);
+  return existsSync(file) ? readFileSync(file) : new Uint8Array();
 }
 
 /**

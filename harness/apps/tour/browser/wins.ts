@@ -1,5 +1,6 @@
 // Stores the visitor's wins in "Break it" in the browser. For each exercise, it maps the slug of every rule that was
 // broken to the path of its latest win, which has the moves (game-path.ts).
+import * as v from 'valibot';
 import { kataStore } from '../../../web/storage.ts';
 
 /** The slugs of an exercise's broken rules. */
@@ -17,6 +18,5 @@ export function keepWin(exerciseId: string, rule: string, path: string): void {
 }
 
 function winsIn(exerciseId: string): object {
-  const stored = kataStore.getJson<object>(`${exerciseId}:wins`);
-  return typeof stored === 'object' ? stored : {};
+  return kataStore.getJson(`${exerciseId}:wins`, v.record(v.string(), v.unknown())) ?? {};
 }

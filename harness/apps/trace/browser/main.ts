@@ -3,10 +3,10 @@
 import type { TraceData } from '../../../engine/counterexample/trace-data.ts';
 import type { ClusterView } from '../../../web/cluster/cluster.ts';
 import '../../../web/cluster/cluster.ts';
-import { element } from '../../../web/dom.ts';
+import { element, embeddedJson } from '../../../web/dom.ts';
 import { currentPicture, pressInRun, run, showRun } from './run-view.ts';
 
-const data = JSON.parse(element('data').textContent) as TraceData;
+const data = embeddedJson<TraceData>('data');
 const { entries, marks, turns } = data;
 const opening = 'start' in document.body.dataset ? 0 : (marks.at(-1) ?? entries.length - 1);
 // The page's address may name an entry: `trace.html#12`.

@@ -2,7 +2,7 @@
 // printing, and the panels that show the event, the processes' state and the attendee's code at the cursor.
 import type { TraceData } from '../../../engine/counterexample/trace-data.ts';
 import { callsAt } from '../../../web/calls-at.ts';
-import { closest, element, fill } from '../../../web/dom.ts';
+import { closest, element, fill, embeddedJson } from '../../../web/dom.ts';
 import { drawViewport, pictureHeight, ROW, widthOf } from '../../../web/space-time/draw.ts';
 import type { Filter } from '../../../web/space-time/layout.ts';
 import { Moments } from '../../../web/space-time/moments.ts';
@@ -19,7 +19,7 @@ export const currentPicture = (): Picture => run.picture as Picture;
 // The playground shows this page in a frame, below a bar that already has the kata's name.
 element('page').classList.toggle('framed', window.parent !== window);
 
-const recording = JSON.parse(element('recording').textContent ?? '');
+const recording = embeddedJson<Parameters<typeof callsAt>[0]>('recording');
 let moments: Moments;
 let shownLast: Parameters<typeof showRun>;
 

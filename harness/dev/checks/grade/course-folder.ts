@@ -7,7 +7,7 @@ import { rowsIn } from '../../../apps/grade/sheet.ts';
 import { type Invocation, withInvocation } from '../../../base/invocation.js';
 import { UserError } from '../../../base/user-error.js';
 import { command } from '../../../cli/commands/grade.ts';
-import { spreadsheet } from '../../../engine/text/csv.ts';
+import { spreadsheet } from '../../../workspace/system/csv.ts';
 import { save } from '../../../workspace/system/save.ts';
 import { makeTemporaryFolder } from '../../../workspace/system/temporary-folder.ts';
 

@@ -134,7 +134,7 @@ describe('groups', () => {
     course.write('week/groups.csv', '101,Red\n120,Red');
     expect(await grade()).toMatchObject({
       exitCode: 2,
-      said: expect.stringContaining("'120', is no student of week/list.csv"),
+      said: expect.stringContaining("'120' is no student of week/list.csv"),
     });
   });
 

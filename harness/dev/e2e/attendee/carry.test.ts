@@ -19,6 +19,12 @@ remove(`${kata.root}/solutions`);
 
 afterAll(() => kata.remove());
 
+test("a file in a legacy code page isn't carried, because its letters would be lost", async () => {
+  kata.writeForTest(ELECTION, Buffer.from(`// Zo\xeb\n${election}`, 'latin1'));
+  expect((await kata.told('reset', '11', '--carry')).said).toContain("isn't saved as UTF-8");
+  expect(kata.read(LOG)).toBe(stub);
+});
+
 test('one Raft grows from 06 to all ten levels of 22', async () => {
   kata.writeForTest(ELECTION, election);
   kata.writeForTest(LOG, stub);

@@ -52,18 +52,18 @@ test.each([
   "Zoë's kataexercises",
   "Zoë's kata/exercises/01-lamport-clock",
   "Zoë's kata\\exercises\\01-lamport-clock\\lamport-clock.ts",
-])('--from %s finds the folder', (from) => {
-  expect(attemptsFolder(from, standing).toLowerCase()).toBe(theirs.toLowerCase());
+])('--from %s finds the folder', async (from) => {
+  expect((await attemptsFolder(from, standing)).toLowerCase()).toBe(theirs.toLowerCase());
 });
 
-test('--from takes the file that it names, and not the one next to it', () => {
-  const folder = attemptsFolder(join(theirs, id, 'second try.ts'), standing);
+test('--from takes the file that it names, and not the one next to it', async () => {
+  const folder = await attemptsFolder(join(theirs, id, 'second try.ts'), standing);
   expect(readFileSync(join(folder, id, file), 'utf8')).toBe(wrong);
 });
 
-test.each([file, 'first try.ts'])("--from takes old/%s in an exercise's folder", (name) => {
+test.each([file, 'first try.ts'])("--from takes old/%s in an exercise's folder", async (name) => {
   save(join(theirs, id, 'old', name), wrong);
-  const folder = attemptsFolder(join(theirs, id, 'old', name), standing);
+  const folder = await attemptsFolder(join(theirs, id, 'old', name), standing);
   expect(readFileSync(join(folder, id, file), 'utf8')).toBe(wrong);
 });
 

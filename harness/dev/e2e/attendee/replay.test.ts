@@ -109,6 +109,16 @@ describe('npm run replay', () => {
     expect([exitCode, stdout]).toEqual([2, '']);
   });
 
+  test('a damaged memory is named with its field, and kept when the next failure comes', async () => {
+    const damaged = JSON.stringify({ ...JSON.parse(remembered), seed: 'one' });
+    writeFileSync(memory, damaged);
+    checkout.write(stub, wrong);
+    const { said } = await checkout.told('test', '01');
+    checkout.write(stub, solution);
+    expect(said).toContain(`last-failure.json is damaged: 'seed' can't be "one".`);
+    expect(checkout.read(/kept it as (\S+)/.exec(said)![1]!)).toBe(damaged);
+  });
+
   test('plays the stored run although the tests have changed, if it still fails', async () => {
     checkout.write(stub, wrong);
     writeFileSync(memory, JSON.stringify({ ...JSON.parse(remembered), tests: 'older', seed: 7 }));

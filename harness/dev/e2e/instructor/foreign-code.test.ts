@@ -118,6 +118,13 @@ test("a stored failure names the file that was sent, and that file can be made o
   expect(kata.read(quorum.folder, quorum.file)).toContain('// My own work');
 });
 
+test('restore takes a file byte for byte, whatever its encoding', async () => {
+  const sent = join(makeTemporaryFolder(), quorum.file);
+  save(sent, Buffer.from('// Zo\xeb\r\nexport {};', 'latin1'));
+  await kata.told('restore', '00', '--from', sent);
+  expect(readFileSync(join(kata.root, quorum.folder, quorum.file))).toEqual(readFileSync(sent));
+});
+
 test.for(['test', 'lab', 'live'])('%s says which answers were sent instead', async (command) => {
   const sent = join(makeTemporaryFolder(), quorum.file);
   save(sent, readFileSync(fileOf('00')));

@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import { parseAssignment } from '../../../apps/grade/assignment/assignment-file.ts';
 import { rowsIn } from '../../../apps/grade/sheet.ts';
 import { remove } from '../../../base/platform/files.js';
-import { formatCsv } from '../../../engine/text/csv.ts';
+import { formatCsv } from '../../../workspace/system/csv.ts';
 import { withoutMarks } from '../../../teaching/attempt/stub-marks.ts';
 import { save } from '../../../workspace/system/save.ts';
 import { makeTemporaryFolder } from '../../../workspace/system/temporary-folder.ts';

@@ -39,11 +39,13 @@ export async function openStorage(fixture: string) {
 export async function openStoredDownload(fixture: string) {
   const bytes = readFixture(fixture);
   const drafts = openBrowser({});
-  await mergeBackup(drafts, WRITTEN, (await readBackup(new File([bytes], fixture), WRITTEN))!, '');
-  const files = [...downloadedAttempts(fixture, bytes)];
+  await mergeBackup(drafts, WRITTEN, await readBackup(new File([bytes], fixture), WRITTEN), '');
+  const files = [...(await downloadedAttempts(fixture, new Blob([bytes])))];
   return {
     inBrowser: await readWork(drafts),
-    inTerminal: Object.fromEntries(files.map(([path, code]) => [path, digestFixtureCode(code)])),
+    inTerminal: Object.fromEntries(
+      files.map(([path, code]) => [path, digestFixtureCode(Buffer.from(code))]),
+    ),
   };
 }
 

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { parse } from 'csv-parse/sync';
 import { afterAll, onTestFinished } from 'vitest';
 import { readRecord } from '../../../apps/grade/record/uploads.ts';
-import { collectionIn } from '../../../apps/room/collection.ts';
+import { readCollection } from '../../../apps/room/collection.ts';
 import { resumeDay } from '../../../apps/room/day/resume.ts';
 import type * as Place from '../../../apps/room/place.ts';
 import { planDay } from '../../../apps/room/plan/timetable.ts';
@@ -93,7 +93,11 @@ export async function openRoom(fixture: string, now: Date) {
 /** A room's collection, as the room goes on with it and as `grade` marks it. */
 export async function openCollection(fixture: string, folder: string) {
   unpack(readTexts(fixture));
-  const { taught, people = [], absent = [] } = collectionIn(join(checkout.root, folder)) ?? {};
+  const {
+    taught,
+    people = [],
+    absent = [],
+  } = readCollection(join(checkout.root, folder))?.value ?? {};
   const { stdout } = await checkout.told('grade', folder, '--json');
   const graded: readonly { name: string; points: number; trouble?: string }[] =
     JSON.parse(stdout).checkouts;

@@ -5,7 +5,7 @@ import type { ProcessId } from '../../../engine/simulator/process.ts';
 import type { Trace } from '../../../engine/simulator/trace.ts';
 import { usage } from '../../../engine/faulty-checks/usage.ts';
 import type { Happened } from '../invariants.ts';
-import { same } from '../same.ts';
+import { same } from '../../../engine/simulator/same.ts';
 
 export interface Typed {
   readonly type: string;

@@ -2,29 +2,28 @@
 // questions file with several companions, and in a folder for each quiz. This file finds and reads those.
 import { readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
+import * as v from 'valibot';
 import { UserError } from '../../../../base/user-error.js';
 import { workingDirectory } from '../../../../workspace/exercises/typed-path.ts';
 import { tryToGet } from '../../../../workspace/system/try-to-get.ts';
 import { itemAt, itemsIn } from '../../hand-ins/item.ts';
-import { absentOr, isFilledText, readMemoryFile } from '../../record/json-file.ts';
+import { readMemoryFile } from '../../record/json-file.ts';
 import { readRecord } from '../../record/uploads.ts';
+import { FilledText, listOf, WholeNumber } from '../../../../teaching/attempt/parse-json.ts';
 
 /** An assignment's list of the files that it has taken over, so that a cell which is emptied afterwards stays empty. */
 export const TAKEN_OVER = 'taken-over.json';
 
-export interface TakenOver {
+const TakenOver = v.strictObject({
   /** From the assignment's folder on. */
-  readonly files: readonly string[];
+  files: listOf(FilledText),
   /** A sentence about each decision that couldn't be taken over. */
-  readonly leftOut: readonly string[];
-}
+  leftOut: listOf(FilledText),
+});
 
 /** @throws UserError if the list is damaged */
-export function readTakenOver(folder: string): TakenOver {
-  const shape = { files: areTexts, leftOut: areTexts };
-  return (
-    readMemoryFile<TakenOver>(join(folder, TAKEN_OVER), shape, MEND) ?? { files: [], leftOut: [] }
-  );
+export function readTakenOver(folder: string): v.InferOutput<typeof TakenOver> {
+  return readMemoryFile(join(folder, TAKEN_OVER), TakenOver, MEND) ?? { files: [], leftOut: [] };
 }
 
 /** The questions files and the quizzes' settings in an assignment's folder that it hasn't taken over yet. */
@@ -48,36 +47,40 @@ export function findStoredFiles(folder: string): readonly string[] {
   return [...questions, ...quizzes].filter((file) => !files.includes(file));
 }
 
-/** How one assignment was graded. Its paths start at the questions file's folder. */
-export interface StoredAssignment {
-  /** The exercises' ids. An empty list stands for all. */
-  readonly only: readonly string[];
-  readonly seed?: number;
-  readonly cap?: number;
-  /** The column in Canvas. */
-  readonly assignment?: string;
-  /** If two of these files correct the same mark, the first one wins. */
-  readonly corrections: readonly string[];
-  /** Set for a resit, which only counts these tables of scores. */
-  readonly scores?: readonly string[];
-}
+const Percentage = v.pipe(WholeNumber, v.minValue(0), v.maxValue(100));
 
-interface StoredSettings {
-  readonly assignments: readonly StoredAssignment[];
-  readonly quizzes: readonly { readonly exercise: string; readonly file: string }[];
-}
+/** How one assignment was graded. Its paths start at the questions file's folder. */
+export type StoredAssignment = v.InferOutput<typeof StoredAssignment>;
+const StoredAssignment = v.strictObject({
+  /** The exercises' ids. An empty list stands for all. */
+  only: listOf(FilledText),
+  handIns: v.optional(v.array(v.unknown())),
+  seed: v.optional(WholeNumber),
+  cap: v.optional(Percentage),
+  /** The column in Canvas. */
+  assignment: v.optional(v.string()),
+  borrows: v.optional(v.literal(true)),
+  /** If two of these files correct the same mark, the first one wins. */
+  corrections: listOf(FilledText),
+  /** Set for a resit, which only counts these tables of scores. */
+  scores: v.optional(listOf(FilledText)),
+});
+
+const StoredSettings = v.strictObject({
+  assignments: listOf(StoredAssignment),
+  quizzes: listOf(v.strictObject({ exercise: FilledText, file: FilledText, counts: v.boolean() })),
+});
+
+const StoredVersions = v.strictObject({
+  versions: listOf(v.strictObject({ about: FilledText, digest: v.string() })),
+});
 
 /** What lies beside a questions file. @throws UserError if one of those files is damaged */
 export function readCompanions(questions: string) {
   const stem = questions.replace(/\.csv$/, '');
   const { assignments = [], quizzes = [] } =
-    readMemoryFile<StoredSettings>(`${stem}-settings.json`, SETTINGS, MEND) ?? {};
-  const { versions = [] } =
-    readMemoryFile<{ versions: readonly { about: string; digest: string }[] }>(
-      `${stem}-versions.json`,
-      { versions: { about: isFilledText, digest: isText } },
-      MEND,
-    ) ?? {};
+    readMemoryFile(`${stem}-settings.json`, StoredSettings, MEND) ?? {};
+  const { versions = [] } = readMemoryFile(`${stem}-versions.json`, StoredVersions, MEND) ?? {};
   return {
     assignments,
     quizzes,
@@ -87,22 +90,18 @@ export function readCompanions(questions: string) {
   };
 }
 
-export interface StoredQuiz {
-  readonly exercise: string;
+export type StoredQuiz = v.InferOutput<typeof StoredQuiz>;
+const StoredQuiz = v.strictObject({
+  exercise: FilledText,
   /** Its share of the exercise's mark, in percent. */
-  readonly weight: number;
-  readonly seed?: number;
-}
+  weight: Percentage,
+  secret: v.string(),
+  seed: v.optional(WholeNumber),
+});
 
 /** Undefined if the folder has no quiz. Its secret isn't needed, because the printed key is kept. @throws UserError if it's damaged */
 export function readStoredQuiz(folder: string): StoredQuiz | undefined {
-  const shape = {
-    exercise: isFilledText,
-    weight: isPercentage,
-    secret: isText,
-    seed: absentOr(Number.isSafeInteger),
-  };
-  return readMemoryFile<StoredQuiz>(join(folder, 'quiz.json'), shape, MEND);
+  return readMemoryFile(join(folder, 'quiz.json'), StoredQuiz, MEND);
 }
 
 /** The error for a file that the stored ones refer to. */
@@ -113,33 +112,4 @@ export function missingFileError(file: string): UserError {
   );
 }
 
-function isText(value: unknown): boolean {
-  return typeof value === 'string';
-}
-
-function areTexts(value: unknown): boolean {
-  return Array.isArray(value) && value.every(isFilledText);
-}
-
-function isPercentage(value: unknown): boolean {
-  return Number.isInteger(value) && Number(value) >= 0 && Number(value) <= 100;
-}
-
-const SETTINGS = {
-  assignments: {
-    only: areTexts,
-    handIns: Array.isArray,
-    seed: absentOr(Number.isSafeInteger),
-    cap: absentOr(isPercentage),
-    assignment: absentOr(isText),
-    borrows: absentOr((borrows) => borrows === true),
-    corrections: areTexts,
-    scores: absentOr(areTexts),
-  },
-  quizzes: {
-    exercise: isFilledText,
-    file: isFilledText,
-    counts: (it: unknown) => typeof it === 'boolean',
-  },
-};
 const MEND = 'mend or restore that file, and run this again';

@@ -22,7 +22,7 @@ export type TakenRow = Partial<Record<MarksTitle, string>> & { readonly key: str
  *
  * @throws UserError if an answer chooses a mended file that isn't there
  */
-export function takeOverRows(
+export async function takeOverRows(
   { job, settings, paths }: OpenAssignment,
   tables: readonly StoredTable[],
   companions: readonly ReturnType<typeof readCompanions>[],
@@ -34,7 +34,10 @@ export function takeOverRows(
     const chosen = exercise === '' && findChosen(mark, candidates);
     if (chosen) answers.set(key, chosen);
   }
-  const { checkouts, found } = findHandIns({ ...job, decisions: { ...job.decisions, answers } });
+  const { checkouts, found } = await findHandIns({
+    ...job,
+    decisions: { ...job.decisions, answers },
+  });
   const people = withAliases(checkouts, job.roster);
   const { asked } = applyAnswers(checkouts, counted, new Map(), job.decisions);
   const choices = new Map(

@@ -3,7 +3,6 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { UserError } from '../../../../base/user-error.js';
-import { savedText } from '../../../../teaching/attempt/saved-text.ts';
 import { matchExercises, numberOf } from '../../../../workspace/exercises/catalog.ts';
 import { workingDirectory } from '../../../../workspace/exercises/typed-path.ts';
 import { save } from '../../../../workspace/system/save.ts';
@@ -25,14 +24,18 @@ import {
 } from './stored-files.ts';
 import { readStoredTable, type StoredTable } from './stored-table.ts';
 import { type TakenRow, takeOverRows } from './take-over-rows.ts';
+import { exactText } from '../../../../workspace/system/exact-text.ts';
 
 /** Returns whether there was anything to take over. @throws UserError if a stored file is damaged or missing */
-export function takeOverStoredFiles(assignment: OpenAssignment, delimiter: string): boolean {
+export async function takeOverStoredFiles(
+  assignment: OpenAssignment,
+  delimiter: string,
+): Promise<boolean> {
   const { paths, table, job } = assignment;
   const found = findStoredFiles(paths.folder);
   if (found.length === 0) return false;
   const { tables, companions, entries, otherQuizzes } = readStored(assignment, found);
-  const { rows, copies, leftOut } = takeOverRows(assignment, tables, companions);
+  const { rows, copies, leftOut } = await takeOverRows(assignment, tables, companions);
   const settings = withStoredSettings(assignment, entries, tables, leftOut);
   const ids = job.options.only?.toSorted().join();
   const uploads = companions
@@ -124,7 +127,7 @@ function withStoredSettings(
   tables: readonly StoredTable[],
   leftOut: string[],
 ): string {
-  const lines = savedText(readFileSync(pathOf(paths.settings)))
+  const lines = exactText(readFileSync(pathOf(paths.settings)), paths.settings)
     .trimEnd()
     .split('\n');
   const mayAdd = (stored: readonly string[], own: string | undefined, isPossible = true) => {

@@ -4,6 +4,7 @@ import { flawOfFormat } from '../../../../teaching/attempt/flaws.ts';
 import { type Link, decodeLink } from '../../link.ts';
 import { savedText } from '../../../../teaching/attempt/saved-text.ts';
 import type { PageExercise } from '../exercise.ts';
+import { formatBytes, LIMITS } from '../../../../teaching/attempt/limits.ts';
 
 export interface FromLink {
   readonly code: string;
@@ -17,6 +18,7 @@ export async function fromLink(hash: string, exercise: PageExercise): Promise<Fr
   const [name = '', part = ''] = hash.slice(1).split('=');
   const link = await decodeLink(part);
   if (link === 'cut off') return CUT_OFF;
+  if (link === 'too large') return TOO_LARGE;
   if (link === 'other version' || !exercise.id.startsWith(name)) return OTHER_LINK;
   const { code: sent = exercise.stub, tests = exercise.version } = link;
   const code = sent.replaceAll(/\r\n?/g, '\n');
@@ -48,7 +50,7 @@ export async function redirectLink(
 }
 
 export async function fromFile(
-  file: { readonly name: string; arrayBuffer(): Promise<ArrayBuffer> },
+  file: Pick<File, 'name' | 'size' | 'arrayBuffer'>,
   all: readonly PageExercise[],
   open: PageExercise,
 ): Promise<{ readonly exercise: PageExercise; readonly code: string } | string> {
@@ -56,6 +58,8 @@ export async function fromFile(
   const exercise = all.find((each) => each.file === name);
   if (exercise === undefined)
     return `${file.name} doesn't belong to any exercise. Open a file like ${open.file}.`;
+  if (file.size > LIMITS.attemptBytes)
+    return `${file.name} has more than ${formatBytes(LIMITS.attemptBytes)}, which is too long for an answer. Your code here is unchanged.`;
   const code = savedText(new Uint8Array(await file.arrayBuffer()));
   const flaw = flawOfFormat(code, file.name);
   if (flaw !== undefined) return `${flaw.sentence} ${flaw.remedy}`;
@@ -70,6 +74,7 @@ function missingIn(code: string, { tests: { names } }: PageExercise): string | u
 }
 
 const CUT_OFF = 'A part of that link is missing, so it brought no code and no run.';
+const TOO_LARGE = `That link unpacks to more than ${formatBytes(LIMITS.linkBytes)}, so we left its code and its run out. Ask for the file instead.`;
 const OTHER_LINK =
   'That link is from another version of this page, so we left its code and its run out.';
 const CHANGED = 'That link is from another version of the tests, so its run may differ.';

@@ -1,20 +1,21 @@
 // The points and the tick of an exercise. They're stored with a digest of the code that earned them, so they count for
 // as long as the visitor has that code, and never for other code.
+import * as v from 'valibot';
 import { digestText } from '../../../../engine/text/digest.ts';
 import { kataStore, type PrefixedStorage } from '../../../../web/storage.ts';
 
-export interface Score {
-  readonly points: number;
-  readonly isGreen: boolean;
-}
+export type EarnedScore = v.InferOutput<typeof EarnedScore>;
+export const EarnedScore = v.object({
+  points: v.number(),
+  isGreen: v.boolean(),
+  digest: v.string(),
+});
 
-export interface EarnedScore extends Score {
-  readonly digest: string;
-}
+export type Score = Omit<EarnedScore, 'digest'>;
 
 /** What the tests have given to the visitor's present code. Undefined if they haven't finished with that code. */
 export function earnedScoreOf(id: string, store: PrefixedStorage): EarnedScore | undefined {
-  const score = store.getJson<EarnedScore>(`${id}:score`);
+  const score = store.getJson(`${id}:score`, EarnedScore);
   return score?.digest === digestText(store.get(id) ?? '') ? score : undefined;
 }
 

@@ -1,24 +1,36 @@
 // The file of "Download all". The present answers lie where a clone has them, which is all that `grade` and the terminal
 // read. Everything else is in `.kata/browser/`, which they and git ignore: a file for each version, and an index.
+import * as v from 'valibot';
 import { attemptEntries, parseJsonDownload } from '../../../../teaching/attempt/download.ts';
 import { savedText } from '../../../../teaching/attempt/saved-text.ts';
 import type { PageExercise } from '../exercise.ts';
-import type { EarnedScore } from '../site/points.ts';
+import { EarnedScore } from '../site/points.ts';
 import type { BackedUpExercise, Backup } from './backup.ts';
-import type { CodeVersion } from './versions.ts';
-import { readZip, writeZip, type ZipFile } from './zip.ts';
+import { listOf, parseJson } from '../../../../teaching/attempt/parse-json.ts';
+import { TooLarge } from '../../../../teaching/attempt/archive-errors.ts';
+import { formatBytes, LIMITS } from '../../../../teaching/attempt/limits.ts';
+import { readZip, writeZip } from '../../../../teaching/attempt/zip.ts';
 
 type FileExercise = Pick<PageExercise, 'id' | 'file' | 'outage'>;
 
-interface Index {
-  readonly exercises: readonly {
-    readonly id: string;
-    readonly score?: EarnedScore | undefined;
-    /** In the order of their files. */
-    readonly versions: readonly Omit<CodeVersion, 'text'>[];
-  }[];
-  readonly progress: Backup['progress'];
-}
+type Index = v.InferOutput<typeof Index>;
+const Index = v.object({
+  exercises: listOf(
+    v.object({
+      id: v.string(),
+      score: v.optional(EarnedScore),
+      /** In the order of their files. */
+      versions: listOf(
+        v.object({
+          origin: v.string(),
+          time: v.optional(v.number()),
+          points: v.optional(v.number()),
+        }),
+      ),
+    }),
+  ),
+  progress: v.record(v.string(), v.string()),
+});
 
 const FOLDER = '.kata/browser/';
 const INDEX = `${FOLDER}index.json`;
@@ -37,14 +49,14 @@ export function writeBackup(
   known: readonly FileExercise[],
   date: Date,
 ): Promise<Blob> {
-  const answers = known.flatMap((exercise): readonly ZipFile[] => {
+  const answers = known.flatMap((exercise) => {
     const text = exercises.find(({ id }) => id === exercise.id)?.code;
     return text === undefined
       ? []
-      : [{ name: `${folderInClone(exercise)}/${exercise.file}`, text }];
+      : [[`${folderInClone(exercise)}/${exercise.file}`, text] as const];
   });
   const versionFiles = exercises.flatMap(({ id, versions }) =>
-    versions.map(({ text }, nth) => ({ name: versionPath(id, nth), text })),
+    versions.map(({ text }, nth) => [versionPath(id, nth), text] as const),
   );
   const index: Index = {
     exercises: exercises.map(({ id, score, versions }) => ({
@@ -54,44 +66,40 @@ export function writeBackup(
     })),
     progress,
   };
-  const indexFile = { name: INDEX, text: JSON.stringify(index, undefined, 2) };
+  const indexFile = [INDEX, JSON.stringify(index, undefined, 2)] as const;
   return writeZip([...answers, ...versionFiles, indexFile], date);
 }
 
 /**
- * Reads a ZIP or a `my-kata.json`. Undefined if any part is damaged, or it isn't one person's. The points in downloads of
- * version 0.15.0 and earlier don't say which code earned them, so that code comes without a score, and is tested anew.
+ * Reads a ZIP or a `my-kata.json`. The points in downloads of version 0.15.0 and earlier don't say which code earned
+ * them, so that code comes without a score, and is tested anew.
+ *
+ * @throws an error that says why it can't be read, if any part is damaged, or it isn't one person's
  */
-export async function readBackup(
-  file: Pick<File, 'name' | 'arrayBuffer'>,
-  known: readonly FileExercise[],
-): Promise<Backup | undefined> {
-  try {
-    const bytes = await file.arrayBuffer();
-    if (/\.zip$/i.test(file.name)) return await readZippedBackup(bytes, known);
-    const attempts = parseJsonDownload(new Uint8Array(bytes));
-    const exercises = attempts?.map(({ id, code }) => ({ id, code, versions: [] }));
-    return exercises && { exercises, progress: {} };
-  } catch {
-    return undefined;
-  }
+export async function readBackup(file: File, known: readonly FileExercise[]): Promise<Backup> {
+  if (/\.zip$/i.test(file.name)) return readZippedBackup(file, known);
+  if (file.size > LIMITS.downloadBytes) throw new TooLarge(formatBytes(LIMITS.downloadBytes));
+  const attempts = parseJsonDownload(new Uint8Array(await file.arrayBuffer()));
+  return { exercises: attempts.map((attempt) => ({ ...attempt, versions: [] })), progress: {} };
 }
 
-/** @throws if the ZIP is damaged */
-async function readZippedBackup(
-  bytes: ArrayBuffer,
-  known: readonly FileExercise[],
-): Promise<Backup | undefined> {
-  const entries = readZip(bytes);
+async function readZippedBackup(file: File, known: readonly FileExercise[]): Promise<Backup> {
+  const entries = await readZip(file, LIMITS.downloadBytes);
   const attempts = attemptEntries(entries, known);
   const byPath = new Map(entries.map((entry) => [entry.name.replaceAll('\\', '/'), entry]));
   // Whoever packs the download again may add a folder at the top.
   const indexPaths = [...byPath.keys()].filter((it) => it.endsWith(INDEX));
-  if (attempts === undefined || indexPaths.length > 1) return undefined;
+  if (attempts === undefined || indexPaths.length > 1)
+    throw new Error("it may have several people's work, so unpack it and open one file at a time");
   const top = indexPaths[0]?.slice(0, -INDEX.length);
-  const read = async (path: string) => savedText(await byPath.get(top + path)!.read());
-  const index: unknown = top === undefined ? EMPTY_INDEX : JSON.parse(await read(INDEX));
-  if (!isIndex(index)) return undefined;
+  const read = async (path: string) => {
+    const entry = byPath.get(top + path);
+    if (entry === undefined) throw new Error(`it's damaged, because ${path} is missing`);
+    return savedText(await entry.read());
+  };
+  const { value: index, fault } =
+    top === undefined ? { value: EMPTY_INDEX } : parseJson(await read(INDEX), Index);
+  if (index === undefined) throw new Error(`its ${INDEX} is damaged: ${fault}`);
 
   const exercises = new Map<string, BackedUpExercise>();
   for (const { id, score, versions } of index.exercises) {
@@ -108,15 +116,3 @@ async function readZippedBackup(
 }
 
 const EMPTY_INDEX: Index = { exercises: [], progress: {} };
-
-/** @throws TypeError if a list is missing */
-function isIndex(value: unknown): value is Index {
-  const { exercises, progress } = value as Index;
-  const isVersion = ({ origin, time = 0, points = 0 }: Omit<CodeVersion, 'text'>) =>
-    typeof origin === 'string' && Number.isFinite(time) && Number.isFinite(points);
-  const isExercise = ({ id, score, versions }: Index['exercises'][number]) =>
-    typeof id === 'string' && Number.isFinite(score?.points ?? 0) && versions.every(isVersion);
-  return (
-    exercises.every(isExercise) && Object.values(progress).every((it) => typeof it === 'string')
-  );
-}

@@ -1,6 +1,5 @@
-import AdmZip from 'adm-zip';
 import { afterEach, describe, expect, test, vi } from 'vitest';
-import { zip } from '../../../grade/sample-files.ts';
+import { unzip, zip } from '../../../grade/sample-files.ts';
 import { downloadedAttempts } from '../../../../workspace/exercises/downloaded-attempts.ts';
 import { scoreOf } from '../site/points.ts';
 import { readBackup, writeBackup } from './backup-file.ts';
@@ -8,6 +7,7 @@ import { mergeBackup, takeBackup } from './backup.ts';
 import type { Drafts } from './drafts.ts';
 import { SimulatedBrowser } from './simulated-browser.ts';
 import { ORIGINS } from './versions.ts';
+import { savedText } from '../../../../teaching/attempt/saved-text.ts';
 
 afterEach(() => void vi.unstubAllGlobals());
 
@@ -31,16 +31,11 @@ async function download(drafts: Drafts, known = [clock]): Promise<Buffer> {
   return Buffer.from(await file.arrayBuffer());
 }
 
-function unpack(bytes: Buffer): Record<string, string> {
-  const entries = new AdmZip(bytes).getEntries();
-  return Object.fromEntries(entries.map((it) => [it.entryName, it.getData().toString()]));
-}
-
 const read = (bytes: Buffer) => readBackup(new File([new Uint8Array(bytes)], 'a.zip'), [clock]);
 
 async function openElsewhere(bytes: Buffer, stored = {}): Promise<Drafts> {
   const drafts = new SimulatedBrowser(stored).openTab();
-  await mergeBackup(drafts, [clock], (await read(bytes))!, 'a file');
+  await mergeBackup(drafts, [clock], await read(bytes), 'a file');
   return drafts;
 }
 
@@ -63,8 +58,8 @@ describe('a tick', () => {
   });
 
   test("doesn't come along with code that was changed in the download", async () => {
-    const files = unpack(await download(await beginGreen()));
-    const { store } = await openElsewhere(zip({ ...files, [ANSWER]: 'green (' }));
+    const files = await unzip(await download(await beginGreen()));
+    const { store } = await openElsewhere(await zip({ ...files, [ANSWER]: 'green (' }));
     expect([store.get(clock.id), scoreOf(clock.id, store)]).toEqual(['green (', undefined]);
   });
 
@@ -88,9 +83,9 @@ describe('a download', () => {
       const drafts = await beginGreen();
       drafts.store.set(`${clock.id}:answered:skew`, 'yes');
       const backup = await takeBackup(drafts, [clock]);
-      const files = Object.entries(unpack(await download(drafts)));
+      const files = Object.entries(await unzip(await download(drafts)));
       const there = await openElsewhere(
-        zip(Object.fromEntries(files.map(([path, text]) => [top + path, text]))),
+        await zip(Object.fromEntries(files.map(([path, text]) => [top + path, text]))),
       );
       expect(await takeBackup(there, [clock])).toEqual(backup);
       expect(backup).toMatchObject({
@@ -108,11 +103,12 @@ describe('a download', () => {
 
   test('gives the terminal the present answers, and no version', async () => {
     const drafts = await beginGreen();
-    const attempts = downloadedAttempts('my-kata.zip', await download(drafts));
-    expect([...attempts]).toEqual([[`${clock.id}/${clock.file}`, Buffer.from('green')]]);
+    const attemptsIn = async () =>
+      downloadedAttempts('my-kata.zip', new Blob([new Uint8Array(await download(drafts))]));
+    const attempts = [...(await attemptsIn())].map(([path, code]) => [path, savedText(code)]);
+    expect(attempts).toEqual([[`${clock.id}/${clock.file}`, 'green']]);
     await drafts.replace(clock, clock.stub, ORIGINS.startOver);
-    const onlyVersions = await download(drafts);
-    expect(() => downloadedAttempts('my-kata.zip', onlyVersions)).toThrow('no exercises in it');
+    await expect(attemptsIn()).rejects.toThrow('no exercises in it');
   });
 
   test("from a page without the exercise has that exercise's code among its versions", async () => {
@@ -127,24 +123,28 @@ describe('a download', () => {
   });
 
   test('of a whole clone replaces no work with a stub', async () => {
-    const drafts = await openElsewhere(zip({ [ANSWER]: clock.stub }), {
+    const drafts = await openElsewhere(await zip({ [ANSWER]: clock.stub }), {
       [`kata:${clock.id}`]: 'mine',
     });
     expect(drafts.textOf(clock)).toBe('mine');
   });
 
-  test("can't be read if any part is damaged", async () => {
+  test('is refused with the cause if any part is damaged', async () => {
     const bytes = await download(await beginGreen());
-    const { [`.kata/browser/${clock.id}/version-1.ts`]: _, ...lacking } = unpack(bytes);
-    const withIndex = (index: string) =>
-      zip({ ...unpack(bytes), '.kata/browser/index.json': index });
-    const damaged = [
-      bytes.subarray(0, -9),
-      Buffer.from(bytes).fill('x', 30 + ANSWER.length, 32 + ANSWER.length),
-      zip(lacking),
-      withIndex('{'),
-      withIndex('{ "exercises": [{ "id": 1, "versions": [] }], "progress": {} }'),
-    ];
-    expect(await Promise.all(damaged.map(read))).toEqual(damaged.map(() => undefined));
+    const files = await unzip(bytes);
+    const { [`.kata/browser/${clock.id}/version-1.ts`]: _, ...lacking } = files;
+    const withIndex = (index: string) => zip({ ...files, '.kata/browser/index.json': index });
+    const answerAt = 30 + bytes.readUInt16LE(26) + bytes.readUInt16LE(28);
+    for (const [damaged, cause] of [
+      [bytes.subarray(0, -9), 'cut off'],
+      [Buffer.from(bytes).fill('x', answerAt + 1, answerAt + 3), "it's damaged"],
+      [await zip(lacking), 'version-1.ts is missing'],
+      [await withIndex('{'), "can't be read as JSON"],
+      [
+        await withIndex('{ "exercises": [{ "id": 1 }] }'),
+        "'id' in entry 1 of 'exercises' can't be 1",
+      ],
+    ] as const)
+      await expect(read(damaged)).rejects.toThrow(cause);
   });
 });

@@ -1,6 +1,7 @@
 // The earlier versions of the visitor's code. They're in IndexedDB, because `localStorage` holds only about five
 // million characters, and a browser reads all of it before the page can use any.
 import { createStore, get, update } from 'idb-keyval';
+import * as v from 'valibot';
 import type { PrefixedStorage } from '../../../../web/storage.ts';
 
 export interface CodeVersion {
@@ -95,9 +96,8 @@ export class VersionHistory {
   #readCopies(id: string): Versions {
     const stored = this.#store.get(`${id}:copies`);
     if (stored === undefined) return [];
-    const copies = this.#store.getJson<unknown>(`${id}:copies`);
-    const isList = Array.isArray(copies) && copies.every((each) => typeof each === 'string');
+    const copies = this.#store.getJson(`${id}:copies`, v.array(v.string()));
     // A value in an unknown format may still have somebody's work in it, so it counts as one copy.
-    return (isList ? copies : [stored]).map((text) => ({ text, origin: ORIGINS.copy }));
+    return (copies ?? [stored]).map((text) => ({ text, origin: ORIGINS.copy }));
   }
 }

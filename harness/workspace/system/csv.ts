@@ -1,12 +1,18 @@
+import { stringify } from 'csv-stringify/sync';
+
 type Cell = string | number;
 
 /** Rows as CSV (RFC 4180). Semicolons are for countries with a decimal comma. */
 export function formatCsv(rows: readonly (readonly Cell[])[], separator = ','): string {
-  const quoted = (cell: Cell) =>
-    typeof cell === 'number'
-      ? String(cell).replace('.', separator === ';' ? ',' : '.')
-      : `"${cell.replaceAll('"', '""')}"`;
-  return rows.map((cells) => `${cells.map(quoted).join(separator)}\n`).join('');
+  const number = (value: number) => ({
+    value: String(value).replace('.', separator === ';' ? ',' : '.'),
+    quoted_string: false,
+  });
+  return stringify(rows as Cell[][], {
+    delimiter: separator,
+    quoted_string: true,
+    cast: { number },
+  });
 }
 
 /**

@@ -1,0 +1,88 @@
+// Input past a limit of docs/limits.md is refused with that limit, in a process that's killed if it takes much memory
+// or processor time. Each archive lies beside an ordinary hand-in, which has to be found all the same.
+import { spawnSync } from 'node:child_process';
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { gzipSync } from 'node:zlib';
+import { describe, expect, test } from 'vitest';
+import { folderWith, saveSample, zip } from '../../../apps/grade/sample-files.ts';
+import { encodeLink } from '../../../apps/playground/link.ts';
+import { ROOT } from '../../../workspace/system/paths.js';
+
+const CLOCK = '01-lamport-clock/lamport-clock.ts';
+const MAX_MB = 500;
+/** The aim is two seconds. This also covers loading the sources, and a machine that other tests keep busy. */
+const MAX_CPU_SECONDS = 8;
+
+/** Calls a function of the harness in a new process, and returns its result or its error as text. */
+function callUnderCap(file: string, call: string): string {
+  const code = `
+    import { openAsBlob, readFileSync } from 'node:fs';
+    import * as module from ${JSON.stringify(pathToFileURL(join(ROOT, 'harness', file)))};
+    const result = await module.${call}.catch((error) => error.message);
+    console.log(JSON.stringify([process.resourceUsage().maxRSS / 1000, JSON.stringify(result)]));`;
+  const capped = `ulimit -t ${MAX_CPU_SECONDS}; exec "$0" --max-old-space-size=${MAX_MB} --input-type=module -e "$1"`;
+  const { stdout, stderr, status } = spawnSync('bash', ['-c', capped, process.execPath, code], {
+    encoding: 'utf8',
+  });
+  expect(status, stderr).toBe(0);
+  const [megabytes, result] = JSON.parse(stdout) as [number, string];
+  expect(megabytes).toBeLessThan(MAX_MB);
+  return result;
+}
+
+/** A ZIP whose only entry claims a size. The offsets are those of the ZIP specification. */
+async function claiming(name: string, size: number, content: string | Uint8Array = 'a') {
+  const bytes = await zip({ [name]: content });
+  bytes.writeUInt32LE(size, bytes.lastIndexOf('PK\x01\x02') + 24);
+  return bytes;
+}
+
+/** A ZIP with so many entries. They all share one file's data, because writing each would take a minute. */
+async function repeating(count: number): Promise<Buffer> {
+  const one = await zip({ 'src/000000.ts': 'a' });
+  const [start, end] = [one.lastIndexOf('PK\x01\x02'), one.lastIndexOf('PK\x05\x06')];
+  const entry = one.toString('latin1', start, end);
+  const names = Array.from({ length: count }, (_, nth) => String(nth).padStart(6, '0'));
+  const directory = Buffer.from(names.map((it) => entry.replace('000000', it)).join(''), 'latin1');
+  const last = Buffer.from(one.subarray(end));
+  for (const at of [8, 10]) last.writeUInt16LE(count, at);
+  last.writeUInt32LE(directory.length, 12);
+  return Buffer.concat([one.subarray(0, start), directory, last]);
+}
+
+describe.skipIf(process.platform === 'win32')('under a cap on memory and time', () => {
+  test.for<readonly [string, () => Promise<Uint8Array>, string]>([
+    ['an attempt of 1 GB', () => claiming(CLOCK, 1e9), 'more than 1 MB'],
+    ['an inner archive of 1 GB', () => claiming('a.zip', 1e9), 'more than 300 MB'],
+    ['an entry that hides its size', () => claiming(CLOCK, 9, new Uint8Array(5e7)), "it's damaged"],
+    ['20,000 source files', () => repeating(20_000), 'more than 5,000 source files'],
+    ['65,000 files', () => repeating(65_000), 'more than 50,000 files'],
+    [
+      'a tarball of 2 GB',
+      async () => Buffer.concat(Array(200).fill(gzipSync(new Uint8Array(1e7)))),
+      'more than 300 MB',
+    ],
+  ])('%s costs only that hand-in', async ([, make, reason]) => {
+    const folder = folderWith({ 'eve.zip': await make(), [`ada/${CLOCK}`]: 'a' });
+    const found = JSON.parse(
+      callUnderCap('apps/grade/hand-ins/checkouts.ts', `checkoutsIn(${JSON.stringify(folder)})`),
+    );
+    expect(found.leftOut).toEqual([expect.stringContaining(reason)]);
+    expect(found.checkouts).toContainEqual(
+      expect.objectContaining({ name: 'ada', folder: expect.any(String) }),
+    );
+  });
+
+  test('the page refuses a download of 1 GB', async () => {
+    const path = JSON.stringify(saveSample('a.zip', await claiming(`exercises/${CLOCK}`, 1e9)));
+    const call = `readBackup(new File([await openAsBlob(${path})], 'a.zip'), [])`;
+    expect(callUnderCap('apps/playground/browser/work/backup-file.ts', call)).toContain('100 MB');
+  });
+
+  test("a link of 50 MB is too large, and isn't called cut off", async () => {
+    const link = await encodeLink({ tests: '', code: ' '.repeat(5e7) });
+    const call = `decodeLink(readFileSync(${JSON.stringify(saveSample('link', link))}, 'utf8'))`;
+    expect(callUnderCap('apps/playground/link.ts', call)).toBe('"too large"');
+  });
+});

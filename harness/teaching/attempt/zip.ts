@@ -1,0 +1,104 @@
+// Reads and writes ZIP files, in the page and in the commands. People's files may be huge, damaged or cut off, so sizes
+// are limited, and each error's message completes a sentence such as "ada.zip isn't graded: …".
+import {
+  BlobReader,
+  BlobWriter,
+  configure,
+  type Entry,
+  ERR_UNSUPPORTED_COMPRESSION,
+  ZipReader,
+  ZipWriter,
+} from '@zip.js/zip.js/lib/zip-core-custom.js';
+import { count } from '../../engine/simulator/show.ts';
+import { CUT_OR_DAMAGED, DAMAGED, TooLarge } from './archive-errors.ts';
+import { formatBytes, LIMITS } from './limits.ts';
+
+// A page that's opened as a file can't start workers, and the files are too small to gain from them.
+configure({ useWebWorkers: false });
+
+export interface ZipEntry {
+  /** Its path. A folder's ends with a slash. */
+  readonly name: string;
+  /** In bytes, unpacked. */
+  readonly size: number;
+  /** Unpacks the content, or throws an error that says why it can't. With a `length`, only so many bytes are needed. */
+  read(length?: number): Promise<Uint8Array>;
+}
+
+/** A ZIP with these files, by their paths. `date` is the time that each of them gets. */
+export async function writeZip(
+  files: Iterable<readonly [path: string, content: string | Uint8Array]>,
+  date = new Date(),
+): Promise<Blob> {
+  const zip = new ZipWriter(new BlobWriter('application/zip'), { lastModDate: date });
+  for (const [path, content] of files)
+    await zip.add(path, new BlobReader(new Blob([content as string])));
+  return zip.close();
+}
+
+/**
+ * Lists a ZIP's entries, without those in `node_modules`, `.git` and `harness`, where nobody's answers are.
+ * Files are unpacked on demand, up to
+ * `maxBytes` in all. A name that isn't Unicode is read in code page 437, as the format prescribes.
+ *
+ * @throws an error that says why it can't be read
+ */
+export async function readZip(file: Blob, maxBytes: number): Promise<readonly ZipEntry[]> {
+  const entries = await listEntries(file).catch((error: unknown) => {
+    throw error instanceof TooLarge ? error : new Error(CUT_OR_DAMAGED);
+  });
+  const filled = entries.filter(({ uncompressedSize }) => uncompressedSize > 0);
+  if (filled.length > 0 && filled.every(({ encrypted }) => encrypted)) throw new Error(PASSWORD);
+  let left = maxBytes;
+  return entries.map((entry) => ({
+    name: entry.filename,
+    size: entry.uncompressedSize,
+    async read(length) {
+      if (length === undefined && entry.uncompressedSize > left)
+        throw new TooLarge(formatBytes(maxBytes));
+      if (length === undefined) left -= entry.uncompressedSize;
+      return unpack(entry, length);
+    },
+  }));
+}
+
+async function listEntries(file: Blob): Promise<readonly Entry[]> {
+  // No name is ever used as a path on the disk, so none is dangerous.
+  const zip = new ZipReader(new BlobReader(file), { strictness: 'tolerant', checkCrc32: true });
+  let total = 0;
+  const onprogress = (_: number, all: number) => void (total = all);
+  const entries: Entry[] = [];
+  const bulky = new Set<string>();
+  for await (const entry of zip.getEntriesGenerator({ onprogress })) {
+    // One entry of such a folder stays, to show that somebody has handed in something.
+    const [folder] = BULKY.exec(entry.filename) ?? [];
+    if (folder === undefined || !bulky.has(folder)) entries.push(entry);
+    if (folder !== undefined) bulky.add(folder);
+    if (total > LIMITS.zipEntries) throw new TooLarge(`${count(LIMITS.zipEntries)} files`);
+    if (entries.length > LIMITS.ownZipEntries)
+      throw new TooLarge(`${count(LIMITS.ownZipEntries)} files`);
+  }
+  return entries;
+}
+
+async function unpack(entry: Entry, length = Infinity): Promise<Uint8Array> {
+  if (entry.directory) return new Uint8Array();
+  if (entry.encrypted) throw new Error(PASSWORD);
+  const content = new Uint8Array(Math.min(length, entry.uncompressedSize));
+  let end = 0;
+  const sink = new WritableStream<Uint8Array>({
+    write(chunk) {
+      content.set(chunk.subarray(0, content.length - end), end);
+      // This also stops an entry that lies about its size.
+      if ((end += chunk.length) > content.length) throw new Error('That is enough.');
+    },
+  });
+  await entry.getData(sink).catch(({ message }: Error) => {
+    if (end <= length) throw new Error(message === ERR_UNSUPPORTED_COMPRESSION ? RARE : DAMAGED);
+  });
+  return content;
+}
+
+const BULKY = /^(?:.*?[\\/])??(?:node_modules|\.git|harness)[\\/]/;
+const PASSWORD = 'it has a password, so unpack it yourself';
+const RARE = 'it has a rare compression, so unpack it yourself';
