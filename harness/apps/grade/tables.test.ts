@@ -80,6 +80,18 @@ test('a replacement character that was saved as UTF-8 is a letter like any other
   expect(readRoster(saveSample('list.csv', 'name\nA\uFFFDa\n')).students).toHaveLength(1);
 });
 
+test("a name in which Excel has lost a letter is refused, although it's UTF-8 by now", () => {
+  expect(() => readRoster(saveSample('list.csv', 'name\n?ucja\n'))).toThrow(
+    'export the list again',
+  );
+});
+
+test('a total is no student', () => {
+  expect(readRoster(saveSample('list.csv', 'name\nAda\nTotal: 1 student')).students).toHaveLength(
+    1,
+  );
+});
+
 test('a table past the limit is refused', () => {
   const file = saveSample('list.csv', 'a'.repeat(LIMITS.tableBytes + 1));
   expect(() => readRoster(file)).toThrow('more than 10 MB');

@@ -1,7 +1,8 @@
 // What a folder of collected attempts says about itself. attempts.ts writes it, and `npm run grade` reads it.
-import { existsSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import * as v from 'valibot';
+import { parse } from 'csv-parse/sync';
 import { removeFormulaGuards } from '../../workspace/system/csv.ts';
 import { type CheckedJson, listOf, parseJson } from '../../teaching/attempt/parse-json.ts';
 import { savedText } from '../../teaching/attempt/saved-text.ts';
@@ -50,11 +51,8 @@ export function readCollection(folder: string): CheckedJson<Collection> | undefi
 
 /** The people who handed in nothing. Older releases list them only in room.csv, as rows without a folder. */
 function absentInTable(folder: string): readonly Absent[] {
-  const path = join(folder, TABLE);
-  const text = existsSync(path) ? readFileSync(path, 'utf8') : '';
-  return [...text.matchAll(/^"((?:[^"]|"")+)","",/gm)].map(([, name = '']) => ({
-    who: '',
-    name: removeFormulaGuards(name.replaceAll('""', '"')),
-    points: {},
-  }));
+  const rows = tryToGet(() => parse(savedText(readFileSync(join(folder, TABLE))))) ?? [];
+  return rows.flatMap(([name, ownFolder]) =>
+    name && ownFolder === '' ? { who: '', name: removeFormulaGuards(name), points: {} } : [],
+  );
 }

@@ -20,7 +20,11 @@ function describeIssue({ type, path, input, expected }: v.BaseIssue<unknown>): s
   const names = (path ?? []).map(({ key }) =>
     typeof key === 'number' ? `entry ${key + 1} of` : `'${String(key)}' in`,
   );
-  const field = names.toReversed().join(' ').replace(/ in$/, '') || 'it';
+  const field =
+    names
+      .toReversed()
+      .join(' ')
+      .replace(/ (in|of)$/, '') || 'it';
   if (expected === 'never') return `${field} is unknown`;
   if (input === undefined) return `${field} is missing`;
   return `${field} can't be ${JSON.stringify(input).slice(0, MAX_QUOTED)}`;

@@ -213,7 +213,7 @@ function findEarlierDecision(
   const cells = (['mark', 'penalty'] as const)
     .filter((title) => old[title])
     .map((title) => `the ${title} ${old[title]}`);
-  return `The hand-in for ${numberOf(version.exercise)} has changed since you entered ${cells.join(' and ')} in ${file}, line ${old.line}. Fill in its new row, ${old.penalty ? 'with 0 for no penalty, ' : ''}or put A into that row's 'mark' to take what the tests give.`;
+  return `The hand-in for ${numberOf(version.exercise)} has changed since you entered ${cells.join(' and ')} in ${file}, line ${old.line}${version.person.group ? ', or its group has' : ''}. Fill in its new row, ${old.penalty ? 'with 0 for no penalty, ' : ''}or put A into that row's 'mark' to take what the tests give.`;
 }
 
 /** A mark or a penalty for one member may be meant for the whole group, or for that member alone. */

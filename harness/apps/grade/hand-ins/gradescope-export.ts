@@ -1,6 +1,7 @@
 // Reads who submitted what in Gradescope's export of submissions: `submission_1001/` folders, and one YAML file.
 
 import { parseAllDocuments } from 'yaml';
+import * as v from 'valibot';
 import { tryToGet } from '../../../workspace/system/try-to-get.ts';
 import { type Item, refuseItem } from './item.ts';
 
@@ -32,7 +33,7 @@ export function submittersIn(metadata: Item): ReadonlyMap<string, readonly Submi
     });
     if (documents.length === 0 || documents.some(({ errors }) => errors.length > 0))
       return undefined;
-    const all = Object.assign({}, ...documents.map((it) => it.toJS())) as Metadata;
+    const all = v.parse(Metadata, Object.assign({}, ...documents.map((it) => it.toJS())));
     return Object.entries(all).map(([folder, submission]) => {
       const submitters = submission[':submitters'].map((it) => ({
         name: it[':name']?.trim() || folder,
@@ -47,8 +48,11 @@ export function submittersIn(metadata: Item): ReadonlyMap<string, readonly Submi
   );
 }
 
+const Text = v.nullable(v.string());
 /** The keys are Ruby's symbols. */
-type Metadata = Record<
-  string,
-  { ':submitters': Partial<Record<':name' | ':sid' | ':email', string>>[] }
->;
+const Metadata = v.record(
+  v.string(),
+  v.object({
+    ':submitters': v.array(v.partial(v.object({ ':name': Text, ':sid': Text, ':email': Text }))),
+  }),
+);

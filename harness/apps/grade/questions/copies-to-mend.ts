@@ -1,6 +1,6 @@
 // The files of each open question are copied into a folder next to the table of marks, so that nobody has to unpack an
 // archive. The instructor may mend a copy there, or add the code from a PDF, and that becomes a further candidate.
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, readFileSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
 import { workingDirectory } from '../../../workspace/exercises/typed-path.ts';
 import { save } from '../../../workspace/system/save.ts';
@@ -25,7 +25,10 @@ export function copyFiles(sheet: string, key: string, files: readonly Candidate[
     // An earlier copy may have been mended.
     if (content && !existsSync(path)) save(path, content);
   }
-  return files.some(({ read }) => read()) ? folder : '';
+  if (files.length === 0) return '';
+  // Even if no file could be copied, the instructor needs a place for their own version.
+  mkdirSync(resolve(workingDirectory(), folder), { recursive: true });
+  return folder;
 }
 
 /** The files in a question's folder that aren't copies of these originals any more, or never were. */

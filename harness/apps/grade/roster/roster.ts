@@ -78,6 +78,11 @@ export function readRoster(file: string): Roster {
       continue;
     }
     if (student.name === '') throw wrong(row.line, 'it has no name');
+    if (/\?[?\p{L}]/u.test(student.name))
+      throw wrong(
+        row.line,
+        `a spreadsheet has put a ? in place of a letter of '${student.name}', so export the list again`,
+      );
     if (/^\d[.,]\d+E\+\d+$/i.test(student.id))
       throw wrong(
         row.line,
@@ -129,9 +134,11 @@ function isTestStudent({ name, cells }: Student, titles: readonly string[]): boo
   return /^(Student, Test|Test Student)$/.test(name) && !cells[indexOfTitle(titles, 'SIS User ID')];
 }
 
-/** A word such as "Total", with nothing but numbers beside it. */
+/** A word such as "Total", with nothing but numbers beside it, or a number of students. */
 function isSum({ cells }: SheetRow): boolean {
-  return /^\P{L}*(?:(?:grand )?totals?|sum|average|summe|gesamt)\P{L}*$/iu.test(cells.join(' '));
+  return /^\P{L}*(?:(?:grand )?totals?|sum|average|summe|gesamt)\P{L}*(?:\d students?\s*)?$/iu.test(
+    cells.join(' '),
+  );
 }
 
 /** Pasted text has no-break and zero-width spaces. */
