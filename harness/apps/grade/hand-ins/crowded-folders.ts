@@ -4,20 +4,22 @@ import { count } from '../../../engine/simulator/show.ts';
 import { LIMITS } from '../../../teaching/attempt/limits.ts';
 import { tryToGet } from '../../../workspace/system/try-to-get.ts';
 import { exercisesNamed } from './file-names.ts';
-import { type Item, itemsIn, refuseItem } from './item.ts';
+import { type Item, itemsIn, MAX_LEVELS, refuseItem } from './item.ts';
 
 /** The same folder, except that each folder in it with too many source files refuses to be listed. */
 export function refusingCrowded(folder: Item): Item {
-  return inspect(folder).item;
+  return inspect(folder, 0).item;
 }
 
 /** The files of a refused folder don't count for those around it, so only the innermost one is refused. */
-function inspect(item: Item): { readonly item: Item; readonly files: number } {
-  const isSearched = item.list && !item.isLink && !FROM_KATA.test(item.name);
+function inspect(item: Item, level: number): { readonly item: Item; readonly files: number } {
+  const isSearched = level < MAX_LEVELS && item.list && !item.isLink && !FROM_KATA.test(item.name);
   const all = isSearched ? tryToGet(() => item.list!()) : undefined;
   if (all === undefined) return { item, files: 0 };
   const visible = new Set(itemsIn({ ...item, list: () => all }));
-  const inner = all.map((it) => (visible.has(it) ? inspect(it) : { item: it, files: 0 }));
+  const inner = all.map((it) =>
+    visible.has(it) ? inspect(it, level + 1) : { item: it, files: 0 },
+  );
   const strays = visible
     .values()
     .filter(isStray)

@@ -60,6 +60,8 @@ export function refuseItem(why: string): never {
   throw new Error(why);
 }
 
+/** Of folders inside each other. It's far beyond any hand-in, and stops an archive that's made to fill the stack. */
+export const MAX_LEVELS = 100;
 /** The first block of a tar file, whose format is the slowest to show itself. */
 export const START_BYTES = 512;
 /** `__MACOSX` has the same folders as the archive that it came with, but no code. */
