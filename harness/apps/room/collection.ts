@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import * as v from 'valibot';
 import { parse } from 'csv-parse/sync';
 import { removeFormulaGuards } from '../../workspace/system/csv.ts';
-import { type CheckedJson, listOf, parseJson } from '../../teaching/attempt/parse-json.ts';
+import { type CheckedJson, readonlyList, parseJson } from '../../teaching/attempt/parse-json.ts';
 import { savedText } from '../../teaching/attempt/saved-text.ts';
 import { tryToGet } from '../../workspace/system/try-to-get.ts';
 
@@ -24,17 +24,17 @@ const Collected = v.object({
   /** Whether the folder has the code that their laptop had when the room last heard of it. */
   isDone: v.optional(v.boolean(), false),
   /** The files that were too long to send when this person last handed in. */
-  tooLong: v.optional(listOf(v.string())),
+  tooLong: v.optional(readonlyList(v.string())),
 });
 
 /** The contents of the file `COLLECTION`. */
 export type Collection = v.InferOutput<typeof Collection> & { readonly absent: readonly Absent[] };
 const Collection = v.object({
   /** The exercises for which the clock ran. */
-  taught: listOf(v.string()),
-  people: listOf(Collected),
+  taught: readonlyList(v.string()),
+  people: readonlyList(Collected),
   /** Who was in the room while the instructor collected, and has handed in nothing. */
-  absent: v.optional(listOf(Absent)),
+  absent: v.optional(readonlyList(Absent)),
 });
 
 export const COLLECTION = 'room.json';

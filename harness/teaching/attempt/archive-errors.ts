@@ -1,7 +1,7 @@
 // Why an archive or a download can't be read. Each reason completes a sentence such as "ada.zip isn't graded: …".
 
 /** An archive is past one of the limits in limits.ts. */
-export class TooLarge extends Error {
+export class ArchiveTooLarge extends Error {
   /** @param limit such as `300 MB` */
   constructor(limit: string) {
     super(`it has more than ${limit}, so unpack it yourself`);

@@ -2,11 +2,13 @@
 // version 0.14 it was JSON, and people still have those files.
 import * as v from 'valibot';
 import { savedText } from './saved-text.ts';
-import { listOf, parseJson } from './parse-json.ts';
+import { readonlyList, parseJson } from './parse-json.ts';
 
 export const DOWNLOAD = 'my-kata.zip';
 
-const JsonDownload = v.object({ attempts: listOf(v.object({ id: v.string(), code: v.string() })) });
+const JsonDownload = v.object({
+  attempts: readonlyList(v.object({ id: v.string(), code: v.string() })),
+});
 
 /** Whether a file still has a download's own name. Browsers and platforms number the second one. */
 export function hasDownloadName(name: string): boolean {

@@ -30,7 +30,7 @@ function describeIssue({ type, path, input, expected }: v.BaseIssue<unknown>): s
   return `${field} can't be ${JSON.stringify(input).slice(0, MAX_QUOTED)}`;
 }
 
-export function listOf<Item extends v.GenericSchema>(item: Item) {
+export function readonlyList<Item extends v.GenericSchema>(item: Item) {
   return v.pipe(v.array(item), v.readonly());
 }
 

@@ -10,7 +10,7 @@ import {
   ZipWriter,
 } from '@zip.js/zip.js/lib/zip-core-custom.js';
 import { count } from '../../engine/simulator/show.ts';
-import { CUT_OR_DAMAGED, DAMAGED, TooLarge } from './archive-errors.ts';
+import { CUT_OR_DAMAGED, DAMAGED, ArchiveTooLarge } from './archive-errors.ts';
 import { formatBytes, LIMITS } from './limits.ts';
 
 // A page that's opened as a file can't start workers, and the files are too small to gain from them.
@@ -45,7 +45,7 @@ export async function writeZip(
  */
 export async function readZip(file: Blob, maxBytes: number): Promise<readonly ZipEntry[]> {
   const entries = await listEntries(file).catch((error: unknown) => {
-    throw error instanceof TooLarge ? error : new Error(CUT_OR_DAMAGED);
+    throw error instanceof ArchiveTooLarge ? error : new Error(CUT_OR_DAMAGED);
   });
   const filled = entries.filter(({ uncompressedSize }) => uncompressedSize > 0);
   if (filled.length > 0 && filled.every(({ encrypted }) => encrypted)) throw new Error(PASSWORD);
@@ -55,7 +55,7 @@ export async function readZip(file: Blob, maxBytes: number): Promise<readonly Zi
     size: entry.uncompressedSize,
     async read(length) {
       if (length === undefined && entry.uncompressedSize > left)
-        throw new TooLarge(formatBytes(maxBytes));
+        throw new ArchiveTooLarge(formatBytes(maxBytes));
       if (length === undefined) left -= entry.uncompressedSize;
       return unpack(entry, length);
     },
@@ -74,9 +74,9 @@ async function listEntries(file: Blob): Promise<readonly Entry[]> {
     const [folder] = BULKY.exec(entry.filename) ?? [];
     if (folder === undefined || !bulky.has(folder)) entries.push(entry);
     if (folder !== undefined) bulky.add(folder);
-    if (total > LIMITS.zipEntries) throw new TooLarge(`${count(LIMITS.zipEntries)} files`);
+    if (total > LIMITS.zipEntries) throw new ArchiveTooLarge(`${count(LIMITS.zipEntries)} files`);
     if (entries.length > LIMITS.ownZipEntries)
-      throw new TooLarge(`${count(LIMITS.ownZipEntries)} files`);
+      throw new ArchiveTooLarge(`${count(LIMITS.ownZipEntries)} files`);
   }
   return entries;
 }

@@ -14,13 +14,15 @@ import { findUnreadable } from '../runner/half-typed.ts';
 import type { ExerciseResult } from '../runner/run.ts';
 import { remember, rememberedJson } from '../system/state-dir.ts';
 import { versionOf } from './last-failure.ts';
-import { listOf } from '../../teaching/attempt/parse-json.ts';
+import { readonlyList } from '../../teaching/attempt/parse-json.ts';
 
 /** By an exercise's id. `tests` is the version of the tests that gave the verdicts. */
 type Stored = v.InferOutput<typeof Stored>;
 const Stored = v.record(
   v.string(),
-  v.optional(v.object({ tests: v.string(), steps: v.record(v.string(), listOf(v.number())) })),
+  v.optional(
+    v.object({ tests: v.string(), steps: v.record(v.string(), readonlyList(v.number())) }),
+  ),
 );
 
 /** Adds the result for this code. */

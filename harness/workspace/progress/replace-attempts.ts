@@ -14,7 +14,7 @@ import { forgetFailure } from './last-failure.ts';
 import { ROOT, STATE_DIR } from '../system/paths.js';
 import { remove, removeFile } from '../../base/platform/files.js';
 import { tryToGet } from '../system/try-to-get.ts';
-import { listOf, parseJson } from '../../teaching/attempt/parse-json.ts';
+import { readonlyList, parseJson } from '../../teaching/attempt/parse-json.ts';
 
 /** New content for the file that an attendee edits. */
 export interface Replacement {
@@ -34,7 +34,7 @@ const ReplacementPlan = v.object({
   /** As it's typed. */
   command: v.string(),
   /** The ids of the exercises. */
-  ids: listOf(v.string()),
+  ids: readonlyList(v.string()),
   /** Copies with a lower number were there before. */
   firstCopy: v.number(),
 });

@@ -10,8 +10,7 @@ import { writeAtomically } from './write-atomically.ts';
 import { removeFile } from '../../base/platform/files.js';
 import { tryToGet } from './try-to-get.ts';
 import { parseJson } from '../../teaching/attempt/parse-json.ts';
-import { paragraph } from '../terminal/paragraph.ts';
-import { visible } from '../terminal/visible.ts';
+import { wrap } from '../../engine/text/wrap.ts';
 
 /** The text of a file in `.kata`. Undefined if there's none. */
 export function readStateFile(name: string): string | undefined {
@@ -29,9 +28,8 @@ export function rememberedJson<Schema extends GenericSchema>(
   change(() => {
     const kept = `damaged-${hash('sha256', text!).slice(0, 6)}-${name}`;
     renameSync(join(STATE_DIR, name), join(STATE_DIR, kept));
-    printError(
-      `\n${paragraph(visible(`.kata/${name} is damaged: ${fault}. We go on without it, and have kept it as .kata/${kept}`))}\n`,
-    );
+    const sentence = `.kata/${name} is damaged: ${fault}. We go on without it, and have kept it as .kata/${kept}`;
+    printError(`\n ${wrap(sentence, 78).join('\n ')}\n`);
   });
   return undefined;
 }

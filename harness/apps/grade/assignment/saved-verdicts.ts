@@ -16,7 +16,7 @@ import { questionKey } from '../questions/answers.ts';
 import { readMemoryFile, writeMemoryFile } from '../record/json-file.ts';
 import type { AssignmentFile } from './assignment-file.ts';
 import type { OpenAssignment } from './folder.ts';
-import { FilledText, listOf } from '../../../teaching/attempt/parse-json.ts';
+import { FilledText, readonlyList } from '../../../teaching/attempt/parse-json.ts';
 
 type SavedVerdict = v.InferOutput<typeof SavedVerdict>;
 const SavedVerdict = v.strictObject({
@@ -25,7 +25,7 @@ const SavedVerdict = v.strictObject({
   tests: FilledText,
   grade: PrintedGrade,
 });
-const SavedPart = v.strictObject({ verdicts: listOf(SavedVerdict) });
+const SavedPart = v.strictObject({ verdicts: readonlyList(SavedVerdict) });
 
 /** Saves what this command has judged, and returns the file. */
 export async function saveVerdicts(

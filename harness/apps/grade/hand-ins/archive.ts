@@ -5,7 +5,7 @@ import { isJsonDownload, jsonEntries } from '../../../workspace/exercises/downlo
 import { type Item, refuseItem, START_BYTES } from './item.ts';
 import { tarEntries } from './tar-entries.ts';
 import { tryToGet } from '../../../workspace/system/try-to-get.ts';
-import { TooLarge } from '../../../teaching/attempt/archive-errors.ts';
+import { ArchiveTooLarge } from '../../../teaching/attempt/archive-errors.ts';
 import { formatBytes, LIMITS } from '../../../teaching/attempt/limits.ts';
 import { readZip } from '../../../teaching/attempt/zip.ts';
 
@@ -28,7 +28,8 @@ export async function openArchive(
   const format = formatOf(archive);
   if (format === 'other' || (!format && /\.(7z|rar)$/i.test(archive.name)))
     refuseItem('unpack it first');
-  if (archive.size > LIMITS.archiveBytes) throw new TooLarge(formatBytes(LIMITS.archiveBytes));
+  if (archive.size > LIMITS.archiveBytes)
+    throw new ArchiveTooLarge(formatBytes(LIMITS.archiveBytes));
   await archive.unpack?.();
   if (format === 'json') return { folder: folderOf(archive.name, jsonEntries(archive.read())) };
   if (format === 'zip') return { folder: folderOf(archive.name, await zipItems(archive)) };

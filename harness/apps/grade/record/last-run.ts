@@ -1,6 +1,6 @@
 // What an assignment's record knows of its last run: the rules that decided everybody's marks, and whose work was there.
 import * as v from 'valibot';
-import { FilledText, listOf } from '../../../teaching/attempt/parse-json.ts';
+import { FilledText, readonlyList } from '../../../teaching/attempt/parse-json.ts';
 
 export type ExerciseRules = v.InferOutput<typeof ExerciseRules>;
 const ExerciseRules = v.strictObject({
@@ -27,15 +27,15 @@ const RecordedWork = v.strictObject({
 
 export type LastRun = v.InferOutput<typeof LastRun>;
 export const LastRun = v.strictObject({
-  exercises: listOf(ExerciseRules),
+  exercises: readonlyList(ExerciseRules),
   /** In percent, so 100 is no cap. Undefined in a record of 0.14.0. */
   cap: v.optional(v.number()),
   /** The title of the column in Canvas, with its id once Canvas has given it one. */
   column: v.optional(FilledText),
   /** The ids in Moodle's worksheet, which gives a student another one in each assignment. */
-  participants: v.optional(listOf(FilledText)),
+  participants: v.optional(readonlyList(FilledText)),
   /** Work stays here after it has gone, because its answer in marks.csv is about that. */
-  works: listOf(RecordedWork),
+  works: readonlyList(RecordedWork),
   /** The keys of the questions about a change that the lecturer has accepted. */
-  accepted: listOf(FilledText),
+  accepted: readonlyList(FilledText),
 });

@@ -5,7 +5,7 @@ import { type ExerciseGrade, type Graded, isThere } from '../judging/grade-check
 import { codePointsOf, nameOfScore, testedPointsOf } from '../marks/scores.ts';
 import { readMemoryFile, writeMemoryFile } from './json-file.ts';
 import { LastRun } from './last-run.ts';
-import { FilledText, listOf } from '../../../teaching/attempt/parse-json.ts';
+import { FilledText, readonlyList } from '../../../teaching/attempt/parse-json.ts';
 
 /** All that decides what one exercise adds to a mark. */
 export type UploadedPart = v.InferOutput<typeof UploadedPart>;
@@ -34,13 +34,13 @@ const UploadedMark = v.strictObject({
   student: FilledText,
   mark: v.number(),
   of: v.number(),
-  parts: listOf(UploadedPart),
+  parts: readonlyList(UploadedPart),
 });
 
 export type GradeRecord = v.InferOutput<typeof GradeRecord>;
 const GradeRecord = v.strictObject({
   /** Oldest first. */
-  marks: listOf(UploadedMark),
+  marks: readonlyList(UploadedMark),
   /** Only an assignment's folder has this, and not one that 0.14.0 graded last. */
   lastRun: v.optional(LastRun),
   /** By a row's key, what `grade` last had for its cell `tests` in marks.csv. That shows what was typed over it. */

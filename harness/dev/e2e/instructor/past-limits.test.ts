@@ -21,7 +21,8 @@ function callUnderCap(file: string, call: string): string {
     import * as module from ${JSON.stringify(pathToFileURL(join(ROOT, 'harness', file)))};
     const result = await module.${call}.catch((error) => error.message);
     console.log(JSON.stringify([process.resourceUsage().maxRSS / 1000, JSON.stringify(result)]));`;
-  const capped = `ulimit -t ${MAX_CPU_SECONDS}; exec "$0" --max-old-space-size=${MAX_MB} --input-type=module -e "$1"`;
+  // Node has to be a child of the shell. In the shell's place, it would inherit the peak memory of this process.
+  const capped = `ulimit -t ${MAX_CPU_SECONDS}; "$0" --max-old-space-size=${MAX_MB} --input-type=module -e "$1"; exit $?`;
   const { stdout, stderr, status } = spawnSync('bash', ['-c', capped, process.execPath, code], {
     encoding: 'utf8',
   });

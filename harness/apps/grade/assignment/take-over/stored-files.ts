@@ -9,16 +9,16 @@ import { tryToGet } from '../../../../workspace/system/try-to-get.ts';
 import { itemAt, itemsIn } from '../../hand-ins/item.ts';
 import { readMemoryFile } from '../../record/json-file.ts';
 import { readRecord } from '../../record/uploads.ts';
-import { FilledText, listOf, WholeNumber } from '../../../../teaching/attempt/parse-json.ts';
+import { FilledText, readonlyList, WholeNumber } from '../../../../teaching/attempt/parse-json.ts';
 
 /** An assignment's list of the files that it has taken over, so that a cell which is emptied afterwards stays empty. */
 export const TAKEN_OVER = 'taken-over.json';
 
 const TakenOver = v.strictObject({
   /** From the assignment's folder on. */
-  files: listOf(FilledText),
+  files: readonlyList(FilledText),
   /** A sentence about each decision that couldn't be taken over. */
-  leftOut: listOf(FilledText),
+  leftOut: readonlyList(FilledText),
 });
 
 /** @throws UserError if the list is damaged */
@@ -53,7 +53,7 @@ const Percentage = v.pipe(WholeNumber, v.minValue(0), v.maxValue(100));
 export type StoredAssignment = v.InferOutput<typeof StoredAssignment>;
 const StoredAssignment = v.strictObject({
   /** The exercises' ids. An empty list stands for all. */
-  only: listOf(FilledText),
+  only: readonlyList(FilledText),
   handIns: v.optional(v.array(v.unknown())),
   seed: v.optional(WholeNumber),
   cap: v.optional(Percentage),
@@ -61,18 +61,20 @@ const StoredAssignment = v.strictObject({
   assignment: v.optional(v.string()),
   borrows: v.optional(v.literal(true)),
   /** If two of these files correct the same mark, the first one wins. */
-  corrections: listOf(FilledText),
+  corrections: readonlyList(FilledText),
   /** Set for a resit, which only counts these tables of scores. */
-  scores: v.optional(listOf(FilledText)),
+  scores: v.optional(readonlyList(FilledText)),
 });
 
 const StoredSettings = v.strictObject({
-  assignments: listOf(StoredAssignment),
-  quizzes: listOf(v.strictObject({ exercise: FilledText, file: FilledText, counts: v.boolean() })),
+  assignments: readonlyList(StoredAssignment),
+  quizzes: readonlyList(
+    v.strictObject({ exercise: FilledText, file: FilledText, counts: v.boolean() }),
+  ),
 });
 
 const StoredVersions = v.strictObject({
-  versions: listOf(v.strictObject({ about: FilledText, digest: v.string() })),
+  versions: readonlyList(v.strictObject({ about: FilledText, digest: v.string() })),
 });
 
 /** What lies beside a questions file. @throws UserError if one of those files is damaged */

@@ -6,8 +6,8 @@ import { savedText } from '../../../../teaching/attempt/saved-text.ts';
 import type { PageExercise } from '../exercise.ts';
 import { EarnedScore } from '../site/points.ts';
 import type { BackedUpExercise, Backup } from './backup.ts';
-import { listOf, parseJson } from '../../../../teaching/attempt/parse-json.ts';
-import { TooLarge } from '../../../../teaching/attempt/archive-errors.ts';
+import { readonlyList, parseJson } from '../../../../teaching/attempt/parse-json.ts';
+import { ArchiveTooLarge } from '../../../../teaching/attempt/archive-errors.ts';
 import { formatBytes, LIMITS } from '../../../../teaching/attempt/limits.ts';
 import { readZip, writeZip } from '../../../../teaching/attempt/zip.ts';
 
@@ -15,12 +15,12 @@ type FileExercise = Pick<PageExercise, 'id' | 'file' | 'outage'>;
 
 type Index = v.InferOutput<typeof Index>;
 const Index = v.object({
-  exercises: listOf(
+  exercises: readonlyList(
     v.object({
       id: v.string(),
       score: v.optional(EarnedScore),
       /** In the order of their files. */
-      versions: listOf(
+      versions: readonlyList(
         v.object({
           origin: v.string(),
           time: v.optional(v.number()),
@@ -78,7 +78,8 @@ export function writeBackup(
  */
 export async function readBackup(file: File, known: readonly FileExercise[]): Promise<Backup> {
   if (/\.zip$/i.test(file.name)) return readZippedBackup(file, known);
-  if (file.size > LIMITS.downloadBytes) throw new TooLarge(formatBytes(LIMITS.downloadBytes));
+  if (file.size > LIMITS.downloadBytes)
+    throw new ArchiveTooLarge(formatBytes(LIMITS.downloadBytes));
   const attempts = parseJsonDownload(new Uint8Array(await file.arrayBuffer()));
   return { exercises: attempts.map((attempt) => ({ ...attempt, versions: [] })), progress: {} };
 }
