@@ -2,6 +2,7 @@
 // store this to know it after a restart.
 import * as v from 'valibot';
 import { SentVerdict } from './report.ts';
+import { FiniteNumber } from '../../teaching/attempt/parse-json.ts';
 
 export type AttendeeProgress = v.InferOutput<typeof AttendeeProgress>;
 const AttendeeProgress = v.object({
@@ -13,17 +14,17 @@ const AttendeeProgress = v.object({
   exercise: v.optional(v.string()),
   isWriting: v.optional(v.boolean()),
   /** When their last report arrived, in ms of wall-clock time. */
-  seenAt: v.number(),
+  seenAt: FiniteNumber,
   /** When their last report arrived, in working time. The times below are in working time, too. */
-  workedAt: v.number(),
+  workedAt: FiniteNumber,
   /** The guarantee that their screen shows as failing or to do, and since when. Undefined if all hold. */
-  at: v.optional(v.object({ id: v.string(), verdict: SentVerdict, since: v.number() })),
+  at: v.optional(v.object({ id: v.string(), verdict: SentVerdict, since: FiniteNumber })),
   /** When they asked for help, if they're still waiting for it. */
-  askedAt: v.optional(v.number()),
+  askedAt: v.optional(FiniteNumber),
   /** The instructor has been there, but their laptop still asks for help. */
   isHelped: v.optional(v.boolean()),
   /** The points that their own laptop counted, by exercise. */
-  points: v.record(v.string(), v.number()),
+  points: v.record(v.string(), FiniteNumber),
 });
 
 /** All that's kept of somebody who has left, so that they have their points if they come back. */

@@ -35,6 +35,8 @@ export function readonlyList<Item extends v.GenericSchema>(item: Item) {
 }
 
 export const FilledText = v.pipe(v.string(), v.nonEmpty());
+/** JSON can spell infinity as 1e999, which `v.number()` alone accepts. */
+export const FiniteNumber = v.pipe(v.number(), v.finite());
 export const WholeNumber = v.pipe(v.number(), v.safeInteger());
 
 /** In characters, since a field may hold a whole class. */

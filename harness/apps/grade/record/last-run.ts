@@ -1,12 +1,12 @@
 // What an assignment's record knows of its last run: the rules that decided everybody's marks, and whose work was there.
 import * as v from 'valibot';
-import { FilledText, readonlyList } from '../../../teaching/attempt/parse-json.ts';
+import { FiniteNumber, FilledText, readonlyList } from '../../../teaching/attempt/parse-json.ts';
 
 export type ExerciseRules = v.InferOutput<typeof ExerciseRules>;
 const ExerciseRules = v.strictObject({
   id: FilledText,
-  of: v.number(),
-  weight: v.number(),
+  of: FiniteNumber,
+  weight: FiniteNumber,
   /** How a score from outside the tests counts, such as `25% for a score of 20`. */
   scale: v.optional(FilledText),
 });
@@ -19,8 +19,8 @@ const RecordedWork = v.strictObject({
   id: FilledText,
   /** A hash of the text that was judged. Undefined in a record of 0.14.0. */
   code: v.optional(FilledText),
-  tested: v.number(),
-  seed: v.optional(v.number()),
+  tested: FiniteNumber,
+  seed: v.optional(FiniteNumber),
   /** Set once the lecturer has accepted that it's gone, along with another change. */
   isGivenUp: v.optional(v.literal(true)),
 });
@@ -29,7 +29,7 @@ export type LastRun = v.InferOutput<typeof LastRun>;
 export const LastRun = v.strictObject({
   exercises: readonlyList(ExerciseRules),
   /** In percent, so 100 is no cap. Undefined in a record of 0.14.0. */
-  cap: v.optional(v.number()),
+  cap: v.optional(FiniteNumber),
   /** The title of the column in Canvas, with its id once Canvas has given it one. */
   column: v.optional(FilledText),
   /** The ids in Moodle's worksheet, which gives a student another one in each assignment. */

@@ -5,25 +5,25 @@ import { type ExerciseGrade, type Graded, isThere } from '../judging/grade-check
 import { codePointsOf, nameOfScore, testedPointsOf } from '../marks/scores.ts';
 import { readMemoryFile, writeMemoryFile } from './json-file.ts';
 import { LastRun } from './last-run.ts';
-import { FilledText, readonlyList } from '../../../teaching/attempt/parse-json.ts';
+import { FiniteNumber, FilledText, readonlyList } from '../../../teaching/attempt/parse-json.ts';
 
 /** All that decides what one exercise adds to a mark. */
 export type UploadedPart = v.InferOutput<typeof UploadedPart>;
 const UploadedPart = v.strictObject({
   id: FilledText,
   digest: v.optional(FilledText),
-  seed: v.optional(v.number()),
+  seed: v.optional(FiniteNumber),
   /** What the tests gave. Undefined without a hand-in. */
-  tested: v.optional(v.number()),
-  of: v.number(),
-  corrected: v.optional(v.number()),
-  penalty: v.optional(v.number()),
-  capped: v.optional(v.number()),
+  tested: v.optional(FiniteNumber),
+  of: FiniteNumber,
+  corrected: v.optional(FiniteNumber),
+  penalty: v.optional(FiniteNumber),
+  capped: v.optional(FiniteNumber),
   scoreName: v.optional(FilledText),
   /** `45 of 90` or `excused`. */
   score: v.optional(FilledText),
-  scoreWeight: v.optional(v.number()),
-  weight: v.number(),
+  scoreWeight: v.optional(FiniteNumber),
+  weight: FiniteNumber,
 });
 
 export type UploadedMark = v.InferOutput<typeof UploadedMark>;
@@ -32,8 +32,8 @@ const UploadedMark = v.strictObject({
   output: v.picklist(['gradebook', 'csv']),
   /** The id on the class list, or else the name. */
   student: FilledText,
-  mark: v.number(),
-  of: v.number(),
+  mark: FiniteNumber,
+  of: FiniteNumber,
   parts: readonlyList(UploadedPart),
 });
 

@@ -2,7 +2,7 @@
 import * as v from 'valibot';
 import type { DayPlan } from '../plan/stop.ts';
 import { type DayPosition, findStop, isArrival, type StopVisit } from './position.ts';
-import { WholeNumber } from '../../../teaching/attempt/parse-json.ts';
+import { FiniteNumber, WholeNumber } from '../../../teaching/attempt/parse-json.ts';
 
 /** Whether the value is a position, and the plan has all of its stops. */
 export function isDayPosition(plan: DayPlan, value: unknown): value is DayPosition {
@@ -24,13 +24,13 @@ function fits(plan: DayPlan, { stop, timer, restTimer, origin }: StopVisit): boo
 }
 
 const Count = v.pipe(WholeNumber, v.minValue(0));
-const Timer = v.object({ stop: v.string(), startedAt: v.number(), endsAt: v.number() });
+const Timer = v.object({ stop: v.string(), startedAt: FiniteNumber, endsAt: FiniteNumber });
 
 const Visit: v.GenericSchema<StopVisit> = v.object({
   stop: v.string(),
   fragment: v.union([Count, v.literal('last')]),
-  arrivedAt: v.number(),
-  startedAt: v.optional(v.number()),
+  arrivedAt: FiniteNumber,
+  startedAt: v.optional(FiniteNumber),
   timer: v.optional(Timer),
   restTimer: v.optional(Timer),
   taught: v.array(v.string()),
@@ -42,5 +42,5 @@ const Position: v.GenericSchema<DayPosition> = v.object({
   at: Visit,
   earlier: v.array(Visit),
   visited: v.optional(v.array(v.string())),
-  rest: v.object({ from: v.number(), until: v.number(), earlierMs: v.number() }),
+  rest: v.object({ from: FiniteNumber, until: FiniteNumber, earlierMs: FiniteNumber }),
 });

@@ -50,11 +50,11 @@ export function findStoredFiles(folder: string): readonly string[] {
 const Percentage = v.pipe(WholeNumber, v.minValue(0), v.maxValue(100));
 
 /** How one assignment was graded. Its paths start at the questions file's folder. */
-export type StoredAssignment = v.InferOutput<typeof StoredAssignment>;
+export type StoredAssignment = Omit<v.InferOutput<typeof StoredAssignment>, 'handIns'>;
 const StoredAssignment = v.strictObject({
   /** The exercises' ids. An empty list stands for all. */
   only: readonlyList(FilledText),
-  handIns: v.optional(v.array(v.unknown())),
+  handIns: v.array(v.unknown()),
   seed: v.optional(WholeNumber),
   cap: v.optional(Percentage),
   /** The column in Canvas. */

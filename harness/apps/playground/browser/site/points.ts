@@ -3,10 +3,11 @@
 import * as v from 'valibot';
 import { digestText } from '../../../../engine/text/digest.ts';
 import { kataStore, type PrefixedStorage } from '../../../../web/storage.ts';
+import { FiniteNumber } from '../../../../teaching/attempt/parse-json.ts';
 
 export type EarnedScore = v.InferOutput<typeof EarnedScore>;
 export const EarnedScore = v.object({
-  points: v.number(),
+  points: FiniteNumber,
   isGreen: v.boolean(),
   digest: v.string(),
 });

@@ -6,7 +6,7 @@ import { savedText } from '../../../../teaching/attempt/saved-text.ts';
 import type { PageExercise } from '../exercise.ts';
 import { EarnedScore } from '../site/points.ts';
 import type { BackedUpExercise, Backup } from './backup.ts';
-import { readonlyList, parseJson } from '../../../../teaching/attempt/parse-json.ts';
+import { FiniteNumber, readonlyList, parseJson } from '../../../../teaching/attempt/parse-json.ts';
 import { ArchiveTooLarge } from '../../../../teaching/attempt/archive-errors.ts';
 import { formatBytes, LIMITS } from '../../../../teaching/attempt/limits.ts';
 import { readZip, writeZip } from '../../../../teaching/attempt/zip.ts';
@@ -23,8 +23,8 @@ const Index = v.object({
       versions: readonlyList(
         v.object({
           origin: v.string(),
-          time: v.optional(v.number()),
-          points: v.optional(v.number()),
+          time: v.optional(FiniteNumber),
+          points: v.optional(FiniteNumber),
         }),
       ),
     }),
