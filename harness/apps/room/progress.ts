@@ -1,8 +1,7 @@
 // What the room has worked out about a person over time. A laptop only reports how things are now, so the room has to
 // store this to know it after a restart.
 import * as v from 'valibot';
-import { SentVerdict } from './report.ts';
-import { FiniteNumber } from '../../teaching/attempt/parse-json.ts';
+import { FiniteNumber, SentVerdict } from '../../teaching/attempt/parse-json.ts';
 
 export type AttendeeProgress = v.InferOutput<typeof AttendeeProgress>;
 const AttendeeProgress = v.object({

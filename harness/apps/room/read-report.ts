@@ -2,7 +2,7 @@
 // fields of these schemas are kept. A field that the room can do without is dropped if it's wrong.
 import * as v from 'valibot';
 import { LIMITS } from '../../teaching/attempt/limits.ts';
-import { parseJson, WholeNumber } from '../../teaching/attempt/parse-json.ts';
+import { parseJson, WholeNumber, SentVerdict } from '../../teaching/attempt/parse-json.ts';
 import { withoutBlankFiles } from './hand-in.ts';
 import {
   bytesIn,
@@ -12,7 +12,6 @@ import {
   MAX_TEXT,
   type RoomReport,
   SentStage,
-  SentVerdict,
 } from './report.ts';
 import type { CheckedExercise } from './room.ts';
 import { nameIn } from './typed-name.ts';
@@ -24,7 +23,7 @@ export function readReport(text: string, tasks: Exercises): RoomReport | undefin
   const sent = parseJson(text, SentReport).value;
   if (sent === undefined) return undefined;
   const { exercise, verdicts, points = -1, digests } = sent;
-  const { guarantees } = (exercise === undefined ? { guarantees: [] } : tasks.get(exercise)) ?? {};
+  const guarantees = exercise === undefined ? [] : tasks.get(exercise)?.guarantees;
   if (guarantees === undefined) return undefined;
   const ids = guarantees.map(({ id }) => id);
   const most = guarantees.reduce((sum, each) => sum + each.points, 0);

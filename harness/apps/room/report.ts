@@ -46,13 +46,6 @@ export const STAGE_WORDS = {
 };
 export type Stage = keyof typeof STAGE_WORDS;
 export const SentStage = v.picklist(Object.keys(STAGE_WORDS) as Stage[]);
-export const SentVerdict = v.picklist<Verdict[]>([
-  'holds',
-  'violated',
-  'not decided',
-  'to do',
-  'error',
-]);
 
 /** What the kata's frame tells the room's page around it when somebody goes to another page. */
 export interface FramePlace {

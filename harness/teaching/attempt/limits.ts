@@ -12,11 +12,11 @@ export const LIMITS = {
   linkBytes: 1_000_000,
   /** What's unpacked from one `my-kata.zip`. A hundred versions of every exercise take less than half of it. */
   downloadBytes: 100_000_000,
-  /** An archive of hand-ins, packed or unpacked. A checkout with its packages has a third as many when it's packed. */
+  /** An archive of hand-ins, and all that's unpacked from it. A zipped checkout with its packages takes about 85 MB. */
   archiveBytes: 300_000_000,
   /** Files and folders in a ZIP. A checkout with its packages has about 10,000. */
   zipEntries: 200_000,
-  /** The same without `node_modules`, `.git` and `harness`, of which a checkout has about 1,000. Each takes 4 kB of memory. */
+  /** Files and folders outside a ZIP's `node_modules`, `.git` and `harness`. These stay in memory, at about 4 kB each. */
   ownZipEntries: 50_000,
   /** Archives inside one hand-in. This stops an archive that contains itself. */
   innerArchives: 20,
@@ -24,7 +24,7 @@ export const LIMITS = {
   sourceFiles: 5_000,
   /** A file of a hand-in that's copied for the instructor to read, such as a PDF. */
   documentBytes: 50_000_000,
-  /** A class list, `marks.csv` or `groups.csv`. A thousand students with ten exercises each take about a third of it. */
+  /** A class list, `marks.csv` or `groups.csv`. */
   tableBytes: 10_000_000,
   roomPeople: 500,
   /** It's enough for a pair's two names and their seat. */
@@ -33,7 +33,7 @@ export const LIMITS = {
   handInBytes: 4_000_000,
   /** Any other request to a room. */
   reportBytes: 128_000,
-  /** From one address. Behind a tunnel, a full room shares one address, and sends about half as many. */
+  /** From one address. It's this high because behind a tunnel, a whole room shares one address. */
   requestsPerTenSeconds: 3_000,
 } as const;
 

@@ -1,5 +1,6 @@
 // JSON from a disk, a browser's storage or a network goes through a valibot schema here, and is typed from then on.
 import * as v from 'valibot';
+import type { Verdict } from '../../engine/checks/verdict.ts';
 
 /** The checked value, or else which field is wrong, as in `'mark' in entry 2 of 'marks' is missing`. */
 export type CheckedJson<Value> =
@@ -38,6 +39,14 @@ export const FilledText = v.pipe(v.string(), v.nonEmpty());
 /** JSON can spell infinity as 1e999, which `v.number()` alone accepts. */
 export const FiniteNumber = v.pipe(v.number(), v.finite());
 export const WholeNumber = v.pipe(v.number(), v.safeInteger());
+export const Count = v.pipe(WholeNumber, v.minValue(0));
+export const SentVerdict = v.picklist<Verdict[]>([
+  'holds',
+  'violated',
+  'not decided',
+  'to do',
+  'error',
+]);
 
 /** In characters, since a field may hold a whole class. */
 const MAX_QUOTED = 200;

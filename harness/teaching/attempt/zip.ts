@@ -37,9 +37,9 @@ export async function writeZip(
 }
 
 /**
- * Lists a ZIP's entries, without those in `node_modules`, `.git` and `harness`, where nobody's answers are.
- * Files are unpacked on demand, up to
- * `maxBytes` in all. A name that isn't Unicode is read in code page 437, as the format prescribes.
+ * Lists a ZIP's entries. Those in `node_modules`, `.git` and `harness` are left out, because they're many and hold nobody's
+ * answers. Files are unpacked on demand, up to `maxBytes` in all. A name that isn't Unicode is read in code page 437, as
+ * the format prescribes.
  *
  * @throws an error that says why it can't be read
  */
@@ -65,6 +65,7 @@ export async function readZip(file: Blob, maxBytes: number): Promise<readonly Zi
 async function listEntries(file: Blob): Promise<readonly Entry[]> {
   // No name is ever used as a path on the disk, so none is dangerous.
   const zip = new ZipReader(new BlobReader(file), { strictness: 'tolerant', checkCrc32: true });
+  // zip.js ignores what this callback throws, so the loop checks the total.
   let total = 0;
   const onprogress = (_: number, all: number) => void (total = all);
   const entries: Entry[] = [];

@@ -7,7 +7,7 @@ import { tryToGet } from '../../../workspace/system/try-to-get.ts';
 import { type Item, itemAt, itemsIn } from '../hand-ins/item.ts';
 import type { DoubtedDecision } from '../marks/decisions.ts';
 import { peopleCalled } from '../roster/typed-names.ts';
-import { findHeader, parseSheet, type SheetRow } from '../sheet.ts';
+import { findHeader, readSheet, type SheetRow } from '../sheet.ts';
 import {
   countMarksTitles,
   type MarksRow,
@@ -18,8 +18,6 @@ import {
 import { isSameCell } from './misplaced-numbers.ts';
 import { readTakenOver } from './take-over/stored-files.ts';
 import type { CurrentVersion } from './versions.ts';
-import { LIMITS } from '../../../teaching/attempt/limits.ts';
-import { savedText } from '../../../teaching/attempt/saved-text.ts';
 
 export interface OtherTable {
   readonly file: string;
@@ -47,12 +45,8 @@ export function findOtherTables(table: MarksTable): readonly OtherTable[] {
     if (item === own || !SPREADSHEET.test(item.name) || item.name.startsWith('~$')) return [];
     const file = join(folder, item.name);
     // Keys and numbers are the same in every code page, so a copy that isn't UTF-8 is compared too.
-    const isText = TEXT.test(file) && item.size <= LIMITS.tableBytes;
-    const text = isText && tryToGet(() => savedText(item.read()));
     const sheet =
-      typeof text === 'string' &&
-      !text.includes('\0') &&
-      tryToGet(() => parseSheet(text, file).rows);
+      TEXT.test(file) && tryToGet(() => readSheet(file, undefined, { isExact: false }).rows);
     if (sheet) {
       const rows = copiedRowsIn(sheet);
       const missed = rows.flatMap((row) => findMissedCells(row, table));

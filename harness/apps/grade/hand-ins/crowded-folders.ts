@@ -1,5 +1,5 @@
 // A student may hand in a whole other project along with their work. The search would look into each of its files, and
-// hold up the class, so folders with too many source files are refused by their names alone.
+// hold up the class, so a folder with too many source files is refused before any of them is read.
 import { count } from '../../../engine/simulator/show.ts';
 import { LIMITS } from '../../../teaching/attempt/limits.ts';
 import { tryToGet } from '../../../workspace/system/try-to-get.ts';

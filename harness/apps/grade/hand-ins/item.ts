@@ -60,9 +60,9 @@ export function refuseItem(why: string): never {
   throw new Error(why);
 }
 
-/** Of folders inside each other. It's far beyond any hand-in, and stops an archive that's made to fill the stack. */
+/** How deeply folders may be nested. It's far beyond any hand-in, and stops an archive that's made to fill the stack. */
 export const MAX_LEVELS = 100;
-/** The first block of a tar file, whose format is the slowest to show itself. */
+/** So many bytes at the start of a file are enough to tell its format. A tar file needs the most, a whole block. */
 export const START_BYTES = 512;
 /** `__MACOSX` has the same folders as the archive that it came with, but no code. */
 const NO_WORK = /^(\.|node_modules$|__MACOSX$)/;

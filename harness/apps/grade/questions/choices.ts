@@ -173,8 +173,8 @@ function codeIn(folder: Checkout['folder'], exercise: Exercise): Buffer | undefi
   const path = attemptIn(folder, exercise);
   const read = readUntrustedAttempt(path);
   if (!('value' in read)) return undefined;
-  const bytes = readFileSync(path);
-  if (isUtf8(bytes) || !read.value.includes('\uFFFD')) return Buffer.from(read.value);
+  const bytes = read.value.includes('\uFFFD') ? readFileSync(path) : undefined;
+  if (bytes === undefined || isUtf8(bytes)) return Buffer.from(read.value);
   // The keys in marks.csv are hashes of this text, and for a file in a legacy code page they're made from Windows-1252.
   return Buffer.from(new TextDecoder('windows-1252').decode(bytes).replaceAll(/\r\n?/g, '\n'));
 }

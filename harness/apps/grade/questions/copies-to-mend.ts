@@ -17,7 +17,10 @@ export interface Candidate {
 
 /** Copies the files of the question with this key. Returns their folder, or '' if there are none. */
 export function copyFiles(sheet: string, key: string, files: readonly Candidate[]): string {
+  if (files.length === 0) return '';
   const folder = folderOfCopies(sheet, key);
+  // Even if no file can be copied, the instructor needs a place for their own version.
+  mkdirSync(resolve(workingDirectory(), folder), { recursive: true });
   for (const [nth, { way, read }] of files.entries()) {
     const content = read();
     const name = basename(way.at(-1) ?? '').replaceAll(/[^\p{L}\p{N}.-]+/gu, '_');
@@ -25,9 +28,6 @@ export function copyFiles(sheet: string, key: string, files: readonly Candidate[
     // An earlier copy may have been mended.
     if (content && !existsSync(path)) save(path, content);
   }
-  if (files.length === 0) return '';
-  // Even if no file could be copied, the instructor needs a place for their own version.
-  mkdirSync(resolve(workingDirectory(), folder), { recursive: true });
   return folder;
 }
 

@@ -2,7 +2,7 @@
 import * as v from 'valibot';
 import type { DayPlan } from '../plan/stop.ts';
 import { type DayPosition, findStop, isArrival, type StopVisit } from './position.ts';
-import { FiniteNumber, WholeNumber } from '../../../teaching/attempt/parse-json.ts';
+import { FiniteNumber, Count } from '../../../teaching/attempt/parse-json.ts';
 
 /** Whether the value is a position, and the plan has all of its stops. */
 export function isDayPosition(plan: DayPlan, value: unknown): value is DayPosition {
@@ -23,7 +23,6 @@ function fits(plan: DayPlan, { stop, timer, restTimer, origin }: StopVisit): boo
   );
 }
 
-const Count = v.pipe(WholeNumber, v.minValue(0));
 const Timer = v.object({ stop: v.string(), startedAt: FiniteNumber, endsAt: FiniteNumber });
 
 const Visit: v.GenericSchema<StopVisit> = v.object({
