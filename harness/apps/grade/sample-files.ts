@@ -12,7 +12,7 @@ export async function zip(files: SampleFiles): Promise<Buffer> {
 
 /** The files in a ZIP, by their paths. */
 export async function unzip(bytes: Uint8Array): Promise<Record<string, Buffer>> {
-  const entries = await readZip(new Blob([new Uint8Array(bytes)]), Infinity);
+  const entries = await readZip(bytes, Infinity);
   const files = entries.map(async ({ name, read }) => [name, Buffer.from(await read())]);
   return Object.fromEntries(await Promise.all(files));
 }

@@ -2,10 +2,11 @@
 // are limited, and each error's message completes a sentence such as "ada.zip isn't graded: …".
 import {
   BlobReader,
-  BlobWriter,
   configure,
   type Entry,
   ERR_UNSUPPORTED_COMPRESSION,
+  Uint8ArrayReader,
+  Uint8ArrayWriter,
   ZipReader,
   ZipWriter,
 } from '@zip.js/zip.js/lib/zip-core-custom.js';
@@ -30,10 +31,12 @@ export async function writeZip(
   files: Iterable<readonly [path: string, content: string | Uint8Array]>,
   date = new Date(),
 ): Promise<Blob> {
-  const zip = new ZipWriter(new BlobWriter('application/zip'), { lastModDate: date });
-  for (const [path, content] of files)
-    await zip.add(path, new BlobReader(new Blob([content as string])));
-  return zip.close();
+  const zip = new ZipWriter(new Uint8ArrayWriter(), { lastModDate: date });
+  for (const [path, content] of files) {
+    const bytes = typeof content === 'string' ? new TextEncoder().encode(content) : content;
+    await zip.add(path, new Uint8ArrayReader(bytes));
+  }
+  return new Blob([await zip.close()], { type: 'application/zip' });
 }
 
 /**
@@ -43,7 +46,10 @@ export async function writeZip(
  *
  * @throws an error that says why it can't be read
  */
-export async function readZip(file: Blob, maxBytes: number): Promise<readonly ZipEntry[]> {
+export async function readZip(
+  file: Blob | Uint8Array,
+  maxBytes: number,
+): Promise<readonly ZipEntry[]> {
   const entries = await listEntries(file).catch((error: unknown) => {
     throw error instanceof ArchiveTooLarge ? error : new Error(CUT_OR_DAMAGED);
   });
@@ -62,9 +68,10 @@ export async function readZip(file: Blob, maxBytes: number): Promise<readonly Zi
   }));
 }
 
-async function listEntries(file: Blob): Promise<readonly Entry[]> {
+async function listEntries(file: Blob | Uint8Array): Promise<readonly Entry[]> {
+  const reader = file instanceof Blob ? new BlobReader(file) : new Uint8ArrayReader(file);
   // No name is ever used as a path on the disk, so none is dangerous.
-  const zip = new ZipReader(new BlobReader(file), { strictness: 'tolerant', checkCrc32: true });
+  const zip = new ZipReader(reader, { strictness: 'tolerant', checkCrc32: true });
   // zip.js ignores what this callback throws, so the loop checks the total.
   let total = 0;
   const onprogress = (_: number, all: number) => void (total = all);

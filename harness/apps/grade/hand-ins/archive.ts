@@ -39,9 +39,7 @@ export async function openArchive(
 
 async function zipItems(archive: Item): Promise<readonly Item[]> {
   // On the disk, only the parts that are needed are read.
-  const file = archive.path
-    ? await openAsBlob(archive.path)
-    : new Blob([archive.read() as Buffer<ArrayBuffer>]);
+  const file = archive.path ? await openAsBlob(archive.path) : archive.read();
   return (await readZip(file, LIMITS.archiveBytes)).map((entry) => {
     let content: Buffer | Error = new Error(`${entry.name} isn't unpacked`);
     return {

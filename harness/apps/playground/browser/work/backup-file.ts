@@ -85,7 +85,9 @@ export async function readBackup(file: File, known: readonly FileExercise[]): Pr
 }
 
 async function readZippedBackup(file: File, known: readonly FileExercise[]): Promise<Backup> {
-  const entries = await readZip(file, LIMITS.downloadBytes);
+  // A browser is slow to read a file in thousands of small pieces, so one of an ordinary size is read at once.
+  const zip = file.size > LIMITS.downloadBytes ? file : new Uint8Array(await file.arrayBuffer());
+  const entries = await readZip(zip, LIMITS.downloadBytes);
   const attempts = attemptEntries(entries, known);
   const byPath = new Map(entries.map((entry) => [entry.name.replaceAll('\\', '/'), entry]));
   // Whoever packs the download again may add a folder at the top.
