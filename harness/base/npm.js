@@ -1,9 +1,11 @@
 // @ts-check
 // Runs npm for the installer and the updater, and turns its failures into advice that an attendee can follow, such as
 // what to do without a connection or behind a company's proxy.
-import { spawnSync } from 'node:child_process';
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
 import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { text } from 'node:stream/consumers';
 import { UserError } from './user-error.js';
 
 /**
@@ -16,27 +18,31 @@ import { UserError } from './user-error.js';
  * @param {(code: string) => UserError} [refused] makes the error if the network works, but npm fails
  * @throws UserError if it fails
  */
-export function npm(folder, args, next, refused) {
+export async function npm(folder, args, next, refused) {
   const script = npmScript();
   const [program = '', ...first] = script === undefined ? ['npm'] : [process.execPath, script];
   const env = { ...process.env };
   // yarn hands its own registry down as if it were the user's choice.
   if (env['npm_config_registry']?.includes('yarnpkg.com')) delete env['npm_config_registry'];
-  const { status, signal, stderr, error } = spawnSync(program, [...first, ...args, ...OPTIONS], {
+  const child = spawn(program, [...first, ...args, ...OPTIONS], {
     cwd: folder,
     env,
-    encoding: 'utf8',
     // npm's stdout is dropped, because a program may be reading the output of our command.
     stdio: ['ignore', 'ignore', 'pipe'],
     // On Windows npm is a script.
     shell: script === undefined && process.platform === 'win32',
   });
+  const [[status, signal], stderr] = await Promise.all([
+    once(child, 'close'),
+    text(child.stderr),
+  ]).catch(() => {
+    throw new UserError(NO_NPM, `install Node again, then ${next}`);
+  });
   if (status === 0) return;
-  if (error !== undefined) throw new UserError(NO_NPM, `install Node again, then ${next}`);
   if (signal !== null) throw new UserError('Stopped before the packages were there.', next);
   // If downloads fail, npm 11.13 may crash without giving a reason. A ping then fails with the real one.
   if (stderr.includes('Exit handler never called') && args[0] !== 'ping')
-    npm(folder, ['ping'], next);
+    await npm(folder, ['ping'], next);
   throw explainNpmError(stderr, next, refused);
 }
 

@@ -3,13 +3,13 @@
 // they start, by comparing package-lock.json with npm's record of what it has installed.
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { withProgress } from './install-progress.js';
 import { npm } from './npm.js';
+import { withProgress } from './progress.js';
 
 /** @typedef {Readonly<Record<string, { version?: string, optional?: boolean }>>} Lock */
 
 /** Installs the packages, unless they're all there. @throws UserError if it can't */
-export function install(/** @type {string} */ root, next = 'npm start') {
+export async function install(/** @type {string} */ root, next = 'npm start') {
   const isNew = !hasPackages(root);
   // Without a lockfile, what's installed is the best that we have.
   if (!isNew && (missingPackages(root) ?? []).length === 0) return;
@@ -21,9 +21,16 @@ export function install(/** @type {string} */ root, next = 'npm start') {
   // Without these options, NODE_ENV=production would leave out all our packages, which are dev dependencies.
   const args = [...command, '--include=dev', '--include=optional'];
   const wanted = requiredIn(lockIn(join(root, 'package-lock.json')) ?? {});
-  const folders = wanted.map((path) => join(root, path));
-  withProgress(folders, () => npm(root, args, next));
+  // npm creates all folders before it downloads anything.
+  const hasArrived = (/** @type {string} */ path) => existsSync(join(root, path, 'package.json'));
+  const describe = () => `${wanted.filter(hasArrived).length} of ${wanted.length} packages`;
+  await withProgress(describe(), (update) => {
+    const counting = setInterval(() => update(describe()), COUNT_INTERVAL_MS);
+    return npm(root, args, next).finally(() => clearInterval(counting));
+  });
 }
+
+const COUNT_INTERVAL_MS = 500;
 
 /** pnpm, yarn or bun, if one of them has started us. */
 export function otherInstaller() {

@@ -80,7 +80,7 @@ export async function runAsked(
   return { results, from, source, missing };
 }
 
-interface ReportingOptions extends Pick<RunOptions, 'trace' | 'onProgress'> {
+interface ReportingOptions extends Pick<RunOptions, 'trace'> {
   /** As for `run`, which only reports a failure early if it judges a single exercise. */
   readonly onFirstFailure?: (failure: Outcome, exercise: Exercise, from?: string) => Promise<void>;
 }

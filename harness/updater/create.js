@@ -25,12 +25,12 @@ try {
   const [asked] = process.argv.slice(2);
   checkNode();
   if (asked?.startsWith('-')) process.stdout.write(USAGE);
-  else createOrUpdate(asked === 'update' ? undefined : asked);
+  else await createOrUpdate(asked === 'update' ? undefined : asked);
 } catch (error) {
   reportError(error);
 }
 
-function createOrUpdate(/** @type {string | undefined} */ asked) {
+async function createOrUpdate(/** @type {string | undefined} */ asked) {
   const root = (asked === undefined && kataAround(process.cwd())) || resolve(asked ?? 'kata');
   const source = ownSource();
   // A folder that only has an update's journal is a kata whose creation was interrupted.
@@ -43,7 +43,7 @@ function createOrUpdate(/** @type {string | undefined} */ asked) {
   process.stderr.write(`Making the folder ${root}\n`);
   mkdirSync(root, { recursive: true });
   if (isPacked(source) || readdirSync(root).length > 0) {
-    bring(root, source);
+    await bring(root, source);
     journal.carryOut(root);
     journal.end(root);
   } else {
@@ -56,7 +56,7 @@ function createOrUpdate(/** @type {string | undefined} */ asked) {
     folder === ''
       ? 'npm start'
       : `cd ${/^[\w./-]+$/.test(folder) ? folder : `"${folder}"`}, then npm start`;
-  install(root, next);
+  await install(root, next);
   const launch = ['harness/cli/launch.js', 'start', '--board'];
   const { status } = spawnSync(process.execPath, launch, { cwd: root, stdio: 'inherit' });
   process.exitCode = status ?? 1;

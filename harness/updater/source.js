@@ -5,6 +5,7 @@
 import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { UserError } from '../base/user-error.js';
+import { withProgress } from '../base/progress.js';
 import { askGit, git, gitKnows, isAncestor, linesOf, reasonIn } from '../base/git.js';
 import { npm } from '../base/npm.js';
 import { addressOf, isCopy, refOf, tipsOf } from './remote.js';
@@ -70,12 +71,12 @@ export function isPacked(/** @type {string} */ source) {
  * @param {string} root
  * @param {Source} from
  * @param {string} scratch a folder to unpack it in
- * @returns {Fetched}
+ * @returns {Promise<Fetched>}
  * @throws UserError if it can't be had
  */
-export function fetchNewest(root, from, scratch) {
+export async function fetchNewest(root, from, scratch) {
   const [source, branch] = from;
-  const address = isPacked(source) ? unpackBundle(source, scratch) : source;
+  const address = isPacked(source) ? await unpackBundle(source, scratch) : source;
   const tips = tipsOf(root, from);
   const fetch = (/** @type {string} */ name) =>
     askGit(root, fetchArguments([address, name], refOf(root, from)), { env: { LC_ALL: 'C' } });
@@ -140,7 +141,7 @@ function mainBranchOf(/** @type {string} */ root, /** @type {string} */ address)
 }
 
 /** Unpacks a packed kata, and returns the path of its git bundle. npm does the download, also through a proxy. */
-function unpackBundle(/** @type {string} */ source, /** @type {string} */ folder) {
+async function unpackBundle(/** @type {string} */ source, /** @type {string} */ folder) {
   if (!source.includes('://') && !existsSync(source))
     throw new UserError(`The packed kata isn't there: ${source}`, NAME_IT);
   const dependencies = { kata: source.includes('://') ? source : `file:${source}` };
@@ -148,11 +149,13 @@ function unpackBundle(/** @type {string} */ source, /** @type {string} */ folder
   remove(join(folder, 'node_modules'));
   // npm 12 fetches no URL unless it's allowed to. `root` only allows the one in this package.json.
   const options = ['--no-package-lock', '--ignore-scripts', '--allow-remote=root'];
-  npm(
-    folder,
-    ['install', ...options],
-    `npm run update "${source}"`,
-    (code) => new UserError(`npm can't get a packed kata from ${source} (${code}).`, NAME_IT),
+  await withProgress('Getting the packed kata', () =>
+    npm(
+      folder,
+      ['install', ...options],
+      `npm run update "${source}"`,
+      (code) => new UserError(`npm can't get a packed kata from ${source} (${code}).`, NAME_IT),
+    ),
   );
   const bundle = join(folder, 'node_modules', 'kata', BUNDLE);
   if (existsSync(bundle)) return bundle;

@@ -33,6 +33,7 @@ export function findKillingRuns(
   mutants: Mutants,
   { shortest, all: known }: Pick<BestRuns, 'shortest'> & { readonly all: readonly string[] },
   tries: number,
+  onTry?: (done: number) => void,
 ): BestRuns {
   const found = new BestSoFar(mutants);
   // The known shortest runs come first, so that a run which is only as short doesn't replace them.
@@ -47,6 +48,7 @@ export function findKillingRuns(
   // The seed depends on the known runs, so that a search from better runs doesn't repeat the one before.
   const random = new RandomStream(tries, known.join());
   for (let i = 0; i < tries; i++) {
+    onTry?.(i);
     const parent = found.anyGood(random);
     const other = found.anyGood(random).figure;
     found.consider(repaired(changed(parent.figure, other, mutants, random), mutants), parent);

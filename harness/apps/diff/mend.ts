@@ -12,6 +12,7 @@ import { makeTemporaryFolder } from '../../workspace/system/temporary-folder.ts'
 import { gradeOf } from '../grade/judging/grade-checkout.ts';
 import { reviewJudged } from './review.ts';
 import { inseparableFrom, tiedTo, withOurSteps } from './transplant.ts';
+import { withProgress } from '../../base/progress.js';
 
 /** With these steps of the solution in their code, every guarantee that was asked about holds. */
 export interface Mend {
@@ -131,9 +132,13 @@ function trialJudge(exercise: Exercise, code: string, asked: readonly Judged[], 
     return counted.every(({ verdict }) => verdict === 'holds') ? { points } : failureAmong(counted);
   };
   const trials = new Map<string, Trial>();
+  const describe = (steps: readonly number[]) =>
+    `Trial ${trials.size + 1}: testing the code with our ${steps.length > 1 ? 'steps' : 'step'} ${steps.join(', ')}`;
   return async (steps: readonly number[], likelyRed: readonly string[]): Promise<Trial> => {
     const sorted = steps.toSorted((a, b) => a - b);
-    const trial = trials.get(sorted.join()) ?? (await judge(sorted, likelyRed));
+    const trial =
+      trials.get(sorted.join()) ??
+      (await withProgress(describe(sorted), () => judge(sorted, likelyRed)));
     trials.set(sorted.join(), trial);
     return trial;
   };

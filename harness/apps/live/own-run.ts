@@ -17,7 +17,7 @@ import { type Code, OwnCluster } from './own-cluster.ts';
 import { LiveRecording } from './recording.ts';
 import type { NodeEvent } from './node-event.ts';
 import type { Reaper } from './reaper.ts';
-import { programFile } from '../../workspace/build/programs.js';
+import { launcherOf } from '../../workspace/build/programs.js';
 
 /** An attendee's code as a real cluster, with its recording and verdict. */
 export class OwnRun implements NamedCluster {
@@ -54,7 +54,7 @@ export class OwnRun implements NamedCluster {
     gateways: GatewayPorts = isAlone ? ETCD_PORTS : {},
   ) {
     const live = await compileTests(exercise, exercise.live);
-    const program = await programFile('startBundle');
+    const program = await launcherOf('participant');
     return new OwnRun(
       await loadLive(live, attempt),
       { program, live, attempt, erased: erasedFile(attempt), isAlone },

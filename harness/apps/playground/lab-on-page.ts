@@ -1,6 +1,5 @@
 // Compiles an exercise's lab for the page. Its controls and questions become plain data, so that the page can show them
 // whatever the visitor's code does.
-import { printError } from '../../base/invocation.js';
 import { exportsOf } from '../../teaching/attempt/load.ts';
 import { listLabSeeds } from '../../teaching/lab/judge-question.ts';
 import { loadCompiledLab } from '../../teaching/lab/load-compiled-lab.ts';
@@ -9,6 +8,7 @@ import { hasLab, labFileOf } from '../../workspace/exercises/lab-file.ts';
 import { evaluate } from '../../workspace/exercises/load-attempt.ts';
 import { testsOnPage } from '../../workspace/exercises/tests-on-page.ts';
 import type { PageLab } from './browser/lab/page-lab.ts';
+import { warnAndSkipCache } from '../../workspace/build/cached.ts';
 
 /** `code` is the solution or the stub. A lab that doesn't load is left out with a warning, and its exercise stays. */
 export async function labOnPage(exercise: Exercise, code: string): Promise<PageLab | undefined> {
@@ -26,7 +26,7 @@ export async function labOnPage(exercise: Exercise, code: string): Promise<PageL
     const { model, controls, start, isOptional = false } = lab;
     return { script, model, controls, start, isOptional, seeds: listLabSeeds(lab), questions };
   } catch {
-    printError(
+    warnAndSkipCache(
       `Left out the lab of ${exercise.folder}, which doesn't load. To see why: npm run lab ${numberOf(exercise)}\n`,
     );
     return undefined;

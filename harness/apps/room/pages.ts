@@ -11,6 +11,7 @@ import { asset, type HttpReply, text } from './http.ts';
 import { programFile } from '../../workspace/build/programs.js';
 import { pageStyle } from '../../workspace/build/page-style.ts';
 import { ICONS, SITE_LOGO } from '../../web/icons.ts';
+import { withProgress } from '../../base/progress.js';
 
 const page = (name: string, body: string) =>
   asset(
@@ -114,8 +115,12 @@ export function buildAssets(
   const assets = new Map([['GET /style.css', Promise.resolve(asset('text/css', style))]]);
   const folder = makeTemporaryFolder();
   let built = Promise.resolve();
-  for (const [pages, names] of Object.entries(FILES)) {
-    built = built.then(() => build([pages, folder, handOut ?? ''], ended));
+  const builds = Object.entries(FILES);
+  for (const [nth, [pages, names]] of builds.entries()) {
+    const sentence = `Building the room's pages, step ${nth + 1} of ${builds.length}`;
+    built = built.then(() =>
+      withProgress(sentence, () => build([pages, folder, handOut ?? ''], ended)),
+    );
     for (const name of names) {
       const reply = () =>
         existsSync(join(folder, name))
@@ -139,7 +144,7 @@ async function build(args: readonly [string, string, string], ended: AbortSignal
   const child = spawn(process.execPath, ['--max-semi-space-size=2', program, ...args], {
     stdio: ['ignore', 'ignore', 'inherit'],
     // The child's temporary files go into our folder, so that they're removed with it.
-    env: { ...process.env, ...FRUGAL, TMPDIR: folder, TEMP: folder },
+    env: { ...process.env, ...FRUGAL, KATA_PROGRESS: 'off', TMPDIR: folder, TEMP: folder },
   });
   const stop = () => child.kill('SIGKILL');
   process.prependOnceListener('exit', stop);

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { chromium, type Page } from 'playwright-core';
 import { UserError } from '../../base/user-error.js';
+import { withProgress } from '../../base/progress.js';
 import { save } from '../../workspace/system/save.ts';
 import { makeTemporaryFolder } from '../../workspace/system/temporary-folder.ts';
 import { deckNames } from './deck-files.ts';
@@ -29,11 +30,15 @@ export async function printSlides(folder: string): Promise<readonly PrintedDeck[
     await buildSlides(built);
     const page = await browser.newPage();
     const printed: PrintedDeck[] = [];
-    for (const deck of deckNames()) {
-      const pdf = await printDeck(page, built, deck);
-      save(join(folder, `${deck}.pdf`), pdf);
-      printed.push({ deck, pages: pagesIn(pdf) });
-    }
+    const decks = deckNames();
+    await withProgress('Printing the decks', async (update) => {
+      for (const [nth, deck] of decks.entries()) {
+        update(`Printing deck ${nth + 1} of ${decks.length}, ${deck}`);
+        const pdf = await printDeck(page, built, deck);
+        save(join(folder, `${deck}.pdf`), pdf);
+        printed.push({ deck, pages: pagesIn(pdf) });
+      }
+    });
     return printed;
   } finally {
     await browser.close();

@@ -33,15 +33,3 @@ test('shows as much of the first failure as can be taken back, and takes it back
 test('a pipe gets only the whole result', () => {
   expect(shown(false, red('a'))).toBe('');
 });
-
-test('progress replaces the line before it, and keeps the failure', () => {
-  vi.stubEnv('TERM', 'xterm');
-  const written: string[] = [];
-  const early = new FirstRed({ isTTY: true, rows: 8, write: (text) => written.push(text) });
-  early.show(red('broken'), {});
-  early.progress('level 2');
-  expect(written.slice(1)).toEqual([
-    '\r\u001B[6A\u001B[J',
-    expect.stringMatching(/broken.*level 2/s),
-  ]);
-});

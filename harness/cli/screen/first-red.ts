@@ -1,6 +1,5 @@
 import { invocation } from '../../base/invocation.js';
 import type { Outcome } from '../../teaching/guarantee/judge.ts';
-import { paint } from '../../workspace/terminal/paint.ts';
 import { isPlain, width } from '../../workspace/terminal/plain.ts';
 import { explanation, type Source } from './explanation.ts';
 import { BELOW_THE_STORY } from './screen.ts';
@@ -11,11 +10,10 @@ interface Screen {
   write(text: string): unknown;
 }
 
-/** Shows the first failure and the progress in a terminal, while the other guarantees are still being judged. */
+/** Shows the first failure in a terminal, while the other guarantees are still being judged. */
 export class FirstRed {
   readonly #screen: Screen;
   #lines = 0;
-  #story: readonly string[] = [];
 
   constructor(screen: Screen = invocation().stdout) {
     this.#screen = screen;
@@ -28,18 +26,12 @@ export class FirstRed {
   show(failure: Outcome, source: Source): void {
     if (!this.#canErase()) return;
     const room = { rows: this.#screen.rows - BELOW_THE_STORY, columns: width() };
-    this.#story = ['', ...explanation(failure, source, room)];
-    this.progress('The others are still running …');
-  }
-
-  readonly progress = (sentence: string): void => {
-    if (!this.#canErase()) return;
+    const lines = ['', ...explanation(failure, source, room), ''];
     this.clear();
-    const lines = [...this.#story, '', ` ${paint().dim(sentence)}`];
     this.#lines = lines.length;
     // Without wrapping, each line takes one row.
     this.#screen.write(`\u001B[?7l${lines.join('\n')}\n\u001B[?7h`);
-  };
+  }
 
   /** A screen reader would read the story twice, and a pipe can't take it back. */
   #canErase(): boolean {

@@ -130,14 +130,15 @@ export class WatchView {
    * twice.
    */
   early(focus: Outcome, source: Source): void {
-    if (!focus.isLevel) this.#footer = ['The others are still running …'];
+    this.#footer = ['The others are still running …'];
     this.#replace({ focus, ...source });
   }
 
-  /** Says how far the tests have got. Text that scrolls goes without. */
-  progress(sentence: string): void {
-    if (!this.hasWindow) return;
-    this.#footer = [sentence];
+  /** Says in the window's footer how far the tests have got. Once they have a result, the keys stand there. */
+  progress(line: string): void {
+    const hasResult = !this.#awaitsVerdict && this.#shown.result !== undefined;
+    if (hasResult || this.isHalfTyped) return;
+    this.#footer = [`${line} …`];
     if (this.#window?.isOpen) this.#draw();
   }
 

@@ -1,18 +1,10 @@
-import {
-  mkdtempSync,
-  readdirSync,
-  mkdirSync,
-  readFileSync,
-  realpathSync,
-  symlinkSync,
-  writeFileSync,
-} from 'node:fs';
+import { mkdtempSync, readdirSync, readFileSync, realpathSync, symlinkSync } from 'node:fs';
 import { spawnSync } from 'node:child_process';
 import { tmpdir } from 'node:os';
 import { join, sep } from 'node:path';
-import { fileURLToPath, pathToFileURL } from 'node:url';
+import { pathToFileURL } from 'node:url';
 import { onTestFinished } from 'vitest';
-import { compiledFolder, ensureCompiled } from '../../workspace/build/compiled.js';
+import { compiledFolder } from '../../workspace/build/compiled.js';
 import { withoutMarks } from '../../teaching/attempt/stub-marks.ts';
 import { endWarmWorkers } from '../../cli/run-command.js';
 import { command, outsideOfVitest, spawnCommand, type CommandResult } from './command.ts';
@@ -21,8 +13,7 @@ import { copy, remove } from '../../base/platform/files.js';
 import { git } from '../../base/git.js';
 import { COURSE_FILE } from '../../base/hand-out-files.js';
 import { save } from '../../workspace/system/save.ts';
-
-const COMPILED = fileURLToPath(new URL('..', await ensureCompiled()));
+import { copyCompiled } from './copied-cache.ts';
 
 export interface CheckoutResult extends CommandResult {
   readonly said: string;
@@ -116,31 +107,11 @@ function withSaid(result: CommandResult): CheckoutResult {
 
 /** Imports a file of a copy's compiled harness, such as `workspace/exercises/catalog.js`. Its root is the copy. */
 export function importFrom<Module>({ root }: CopiedCheckout, file: string): Promise<Module> {
-  const path = join(compiledFolder(realpathSync(root) + sep), 'harness', file);
+  const path = join(compiledFolder(realpathSync(root) + sep), 'modules/harness', file);
   return import(/* @vite-ignore */ pathToFileURL(path).href);
 }
 
 export function commitFiles(root: string, path = '.'): void {
   git(root, ['add', '--all', '--', path, ':!node_modules']);
   git(root, ['-c', 'user.name=ada', '-c', 'user.email=ada@example.com', 'commit', '-qm', 'work']);
-}
-
-/** Gives a checkout with our sources what it would compile itself. Only the URL of the root differs. */
-export function copyCompiled(checkout: string): void {
-  const root = realpathSync(checkout) + sep;
-  const [ours, theirs] = [pathToFileURL(ROOT).href, pathToFileURL(root).href];
-  const copyFolder = (from: string, to: string) => {
-    mkdirSync(to, { recursive: true });
-    for (const entry of readdirSync(from, { withFileTypes: true })) {
-      const [source, target] = [join(from, entry.name), join(to, entry.name)];
-      if (entry.isDirectory()) copyFolder(source, target);
-      // The rest is machine code and bundled tests, which commands have added for this root.
-      else if (/\.(c?js|map)$/.test(source))
-        writeFileSync(
-          target,
-          readFileSync(source, 'utf8').replaceAll(ours, () => theirs),
-        );
-    }
-  };
-  copyFolder(COMPILED, compiledFolder(root));
 }

@@ -11,7 +11,7 @@ try {
   const project = process.cwd();
   // Otherwise, the project's tsconfig.json would decide how our code is compiled.
   process.chdir(ROOT);
-  install(ROOT, 'type it again');
+  await install(ROOT, 'type it again');
   const { register } = await import('tsx/esm/api');
   register();
   const { packLibrary } = await import('./library.ts');

@@ -1,7 +1,9 @@
 import { existsSync } from 'node:fs';
+import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { programFile, PROGRAMS } from './programs.js';
+import { ROOT } from '../system/paths.js';
+import { PROGRAMS } from './programs.js';
 
-test.for(Object.keys(PROGRAMS) as (keyof typeof PROGRAMS)[])('%s is compiled', async (name) => {
-  expect(existsSync(await programFile(name))).toBe(true);
+test.for(Object.values(PROGRAMS))('%s is a source file', (path) => {
+  expect(existsSync(join(ROOT, 'harness', `${path}.ts`))).toBe(true);
 });

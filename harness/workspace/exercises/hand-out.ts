@@ -1,6 +1,7 @@
 import { existsSync, mkdirSync, readdirSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { git, gitKnows, linesOf } from '../../base/git.js';
+import { withProgress } from '../../base/progress.js';
 import { ANSWERS, COURSE_FILE, HAND_OUT } from '../../base/hand-out-files.js';
 import { UserError } from '../../base/user-error.js';
 import { ROOT } from '../system/paths.js';
@@ -33,7 +34,7 @@ export async function handOut(
   readonly before: Earlier | undefined;
 }> {
   // An update loads this file, too, and shouldn't wait for the engine.
-  const { goodRunOf, saveGoodRun } = await import('./good-run.ts');
+  const { goodRunOf, saveGoodRun, withoutSolution } = await import('./good-run.ts');
   const { writeHandOutPages } = await import('./hand-out-pages.ts');
   refuseCommittedLeaks();
   refuseLeaks();
@@ -58,8 +59,15 @@ export async function handOut(
       ).trim(),
       `if the answers needn't be secret any more, npm run update -- --hand-out ${formatPath(folder)} --reveal`,
     );
-  const goodRuns = [];
-  for (const each of modules) goodRuns.push([each, await goodRunOf(each)] as const);
+  const goodRuns = await withProgress('Recording the runs to watch', async (update) => {
+    const runs = [];
+    for (const [nth, each] of modules.entries()) {
+      update(`Recording the run to watch in exercise ${nth + 1} of ${modules.length}`);
+      const run = await goodRunOf(each);
+      runs.push([each, run && (await withoutSolution(run))] as const);
+    }
+    return runs;
+  });
   const isLeftOut = (path: string) =>
     taught.isCustom &&
     /^exercises\/\d\d-/.test(path) &&
@@ -79,7 +87,7 @@ export async function handOut(
     .join('\0');
   git(ROOT, ['checkout-index', '--force', '-z', '--stdin', `--prefix=${folder}/`], { env, input });
   for (const [each, stub] of stubs) writeFileSync(join(folder, each.folder, each.file), stub);
-  for (const [each, run] of goodRuns) if (run) await saveGoodRun(folder, each, run);
+  for (const [each, run] of goodRuns) if (run) saveGoodRun(folder, each, run);
   // The file that chose the exercises, even if it isn't committed.
   removeFile(join(folder, COURSE_FILE));
   if (existsSync(join(ROOT, COURSE_FILE))) copy(join(ROOT, COURSE_FILE), join(folder, COURSE_FILE));

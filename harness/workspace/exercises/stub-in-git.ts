@@ -2,7 +2,6 @@
 // `npm run reset`, `npm run diff` and hand-outs need it.
 import { existsSync, readFileSync } from 'node:fs';
 import { relative } from 'node:path';
-import { printError } from '../../base/invocation.js';
 import { savedText } from '../../teaching/attempt/saved-text.ts';
 import { Distrust } from '../../base/git.js';
 import { UserError } from '../../base/user-error.js';
@@ -12,6 +11,7 @@ import { askGitHere } from './git.ts';
 import { ROOT } from '../system/paths.js';
 import { findOutdatedLabels } from '../../teaching/attempt/step-labels.ts';
 import { hasCarriedElection } from '../../teaching/carry/election.ts';
+import { warnAndSkipCache } from '../build/cached.ts';
 
 /**
  * The stub of an exercise, from git. Somebody may have committed an attempt since, so it's the newest version
@@ -55,7 +55,7 @@ export function unwrittenStub(exercise: Exercise): string {
     return stubInGit(exercise, '');
   } catch (error) {
     if (error instanceof Distrust)
-      printError(
+      warnAndSkipCache(
         `${error.message}\nSo ${exercise.id} is taken as it is, not as its stub.\nNext: ${error.next}\n`,
       );
     if (error instanceof UserError) return text;

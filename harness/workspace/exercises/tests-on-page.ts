@@ -2,18 +2,22 @@ import { basename } from 'node:path';
 import type { CompiledTests } from '../../teaching/attempt/load.ts';
 import { type Exercise, isOutage } from './catalog.ts';
 import { isOurs } from './curriculum.ts';
-import { compileTests } from './compiled-tests.ts';
+import { cachedWithTests } from './compiled-tests.ts';
 
 /**
  * An exercise's tests, or another file of it, for a page. The kata's own are minified, and lose their lines. Those of
  * somebody's exercise keep them, and so do tests with assertions, whose sentences say little without their line.
  */
-export async function testsOnPage(
+export function testsOnPage(exercise: Exercise, file = exercise.test): Promise<CompiledTests> {
+  return cachedWithTests(exercise, 'page', (tests) => forPage(exercise, file, tests), file);
+}
+
+async function forPage(
   exercise: Exercise,
-  file = exercise.test,
+  file: string,
+  compiled: CompiledTests,
 ): Promise<CompiledTests> {
   const { minifySync } = await import('rolldown/utils');
-  const compiled = await compileTests(exercise, file);
   const tests = { ...compiled, path: `file:///harness/${basename(compiled.path)}` };
   if (!(isOurs(exercise) || isOutage(exercise)) || tests.code.includes('AssertionError'))
     return tests;

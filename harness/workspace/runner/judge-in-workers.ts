@@ -17,9 +17,15 @@ export async function judgeInWorkers(
   task: ToJudge,
   { pool, ...options }: WorkerOptions & { readonly pool?: PoolOptions | undefined },
 ): Promise<Judgement> {
-  const { limitMs, signal } = options;
+  const { limitMs, signal, onVerdict } = options;
   if (pool !== undefined) {
-    const outcomes = await judgeInPool(task, limitMs / POOL_TIMEOUT_DIVISOR, pool);
+    const outcomes = await judgeInPool(task, limitMs / POOL_TIMEOUT_DIVISOR, {
+      ...pool,
+      onJudged(outcome) {
+        onVerdict?.(outcome.id);
+        return pool.onJudged?.(outcome);
+      },
+    });
     const isComplete = signal?.aborted !== true;
     if (outcomes !== undefined || !isComplete)
       return { outcomes: outcomes ?? [], rejected: undefined, printed: [], isComplete };
@@ -58,6 +64,7 @@ async function judgeTheRest(
     const [lost, ...others] = guarantees.slice(all.length) as [GuaranteeInfo, ...GuaranteeInfo[]];
     const hangs = last.cut === 'endless' || last.cut === 'stalled';
     all.push(cutShort(lost, hangs && hasHung ? 'early' : (last.cut ?? 'exit'), task));
+    options.onVerdict?.(lost.id);
     if (hangs && hasHung) sharedMs -= shareOf(lost.id);
     hasHung ||= hangs;
     if (others.length === 0) break;

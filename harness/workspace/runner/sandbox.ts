@@ -46,10 +46,10 @@ export function sandbox(): Promise<Sandbox> {
 
 let best: Promise<Sandbox> | undefined;
 
-/** All sandboxes, the strongest first. Each can read the compiled harness, and no attempt: that's handed to it. */
+/** All sandboxes, the strongest first. Each can read the worker's bundle, and no attempt: that's handed to it. */
 export async function sandboxes(): Promise<readonly Sandbox[]> {
   const readable = [
-    fileURLToPath(new URL('..', await ensureCompiled())),
+    fileURLToPath(new URL('..', await ensureCompiled('judgeWorker'))),
     join(ROOT, 'package.json'),
   ];
   const permissions = [

@@ -2,7 +2,6 @@
 // and their order, limits the CPU time between them, and reports how far the worker got and why it ended. That's slower
 // than the pool, but it can tell which guarantee hangs or crashes.
 import type { ChildProcess } from 'node:child_process';
-import { invocation, printError } from '../../base/invocation.js';
 import type { Quiz } from '../../teaching/quiz/quiz.ts';
 import { checkedMessage } from './check-message.ts';
 import type { WorkerMessage, ToJudge } from './judge-worker.ts';
@@ -10,6 +9,7 @@ import type { WorkerOutcome } from './printed.ts';
 import { type Overdue, processorLimit } from './processor-limit.ts';
 import { sandboxFor } from './sandbox.ts';
 import { startProcess, takeWorker } from './prefork.ts';
+import { printError } from '../../base/invocation.js';
 
 /** The results of a worker, as far as it got. */
 export interface WorkerResult {
@@ -32,6 +32,8 @@ export interface WorkerOptions {
   /** A guarantee's CPU time, if it's less than `limitMs`. */
   readonly limitOf?: ((id: string) => number) | undefined;
   readonly signal?: AbortSignal | undefined;
+  /** Gets the id of each guarantee that has its verdict. */
+  readonly onVerdict?: ((id: string) => void) | undefined;
 }
 
 /**
@@ -76,15 +78,6 @@ async function judgeOnce(task: ToJudge, options: WorkerOptions): Promise<WorkerR
       stop();
     });
   let cancelLimit = limit();
-  let current = 'The loading of the tests';
-  const news = setTimeout(() => {
-    if (invocation().stderr.isTTY && !task.isInBackground && !task.quiz)
-      printError(` ${current} is still running …\n`);
-  }, SLOW_MS);
-  const closeAlarms = () => {
-    cancelLimit();
-    news.close();
-  };
   // Each message is due only once. Otherwise a flood of them would put off the timeout for ever.
   const inTurn = [
     'loaded',
@@ -101,15 +94,14 @@ async function judgeOnce(task: ToJudge, options: WorkerOptions): Promise<WorkerR
       isOdd = true;
       return stop();
     }
-    news.refresh();
     cancelLimit();
     cancelLimit = limit(said.kind === 'judging' ? limitOf?.(said.id) : limitMs);
     if (said.kind === 'loaded') isLoaded = true;
-    if (said.kind === 'judging') current = said.id;
     if (said.kind === 'judged') outcomes.push(said.outcome);
+    if (said.kind === 'judged') options.onVerdict?.(said.outcome.id);
     if (said.kind === 'quiz') quiz = said.quiz;
     if (said.kind === 'rejected') rejected = said.sentence;
-    if (said.kind === 'debugging') closeAlarms();
+    if (said.kind === 'debugging') cancelLimit();
     if (said.kind === 'debugged') setTimeout(stop, FAREWELL_MS).unref();
   });
   for (const stream of [child.stdout, child.stderr]) {
@@ -119,7 +111,7 @@ async function judgeOnce(task: ToJudge, options: WorkerOptions): Promise<WorkerR
   }
   child.send(task, () => {});
   await new Promise((resolve) => child.once('close', resolve));
-  closeAlarms();
+  cancelLimit();
   signal.removeEventListener('abort', stop);
   const isOver = isLoaded && guarantees.length === outcomes.length && !task.quiz === !quiz;
   const isFull = /heap out of memory|invalid size error/.test(printed);
@@ -159,8 +151,6 @@ process.once('SIGTERM', () => process.exit(143));
 const MAX_TRIES = 3;
 /** The time that a debugger has to get the last lines, and to disconnect. */
 const FAREWELL_MS = 500;
-/** After this time people want to know what they're waiting for. */
-const SLOW_MS = 5_000;
 const STOPPED = '\nStopped. Your files are as you saved them.\nNext: npm start\n';
 /** How many characters of a worker's output are kept, from the end. */
 const MAX_PRINTED = 10_000;

@@ -47,7 +47,7 @@ export async function writeFeedback(
   const misses = new Map<Listed, readonly NearMiss[]>(people.map((each) => [each, []]));
   const kept = people.filter((each) => wouldLoseWork(each, join(folder, each.file)));
   const recipients: Recipient[] = [];
-  await mapOnAllCores(people, async (person, nth) => {
+  await mapOnAllCores('Writing feedback page', people, async (person, nth) => {
     const reviewed: Reviewed[] = [];
     const report = studentReport(person, showsPrivate);
     for (const grade of report.exercises) {

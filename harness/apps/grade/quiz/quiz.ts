@@ -55,7 +55,7 @@ export async function writeQuiz(
     return before !== undefined && before !== handInOf(person);
   });
   const waiting = people.filter((person) => !hasSheet(person) || changed.includes(person));
-  const results = await mapOnAllCores(waiting, async (person) => ({
+  const results = await mapOnAllCores('Making quiz', waiting, async (person) => ({
     person,
     ...(await paperFor(person, exercise, sources.get(person.checkout), seed, secret)),
   }));

@@ -5,7 +5,6 @@ import { plural } from '../../../engine/text/plural.ts';
 import type { Exercise } from '../../../workspace/exercises/catalog.ts';
 import { etcdVersion, howToInstall } from '../real/etcd.ts';
 import { paragraph } from '../../../workspace/terminal/paragraph.ts';
-import { isPlain } from '../../../workspace/terminal/plain.ts';
 import { visible } from '../../../workspace/terminal/visible.ts';
 import { WRITE_EVERY_MS } from './clients.ts';
 import { interleaveFaults, injectFaults } from './faults.ts';
@@ -19,6 +18,7 @@ import {
 } from './servers.ts';
 import { speedOf } from './speed.ts';
 import { verdictOn } from './verdict.ts';
+import { withProgress } from '../../../base/progress.js';
 
 export interface ComparisonOptions {
   readonly kills: number;
@@ -34,7 +34,6 @@ export async function compare(exercise: Exercise, attempt: string, asked: Compar
   const version = asked.onlyYours ? undefined : etcdVersion();
   const sides = [await measure('yours', makeOwnServers(exercise, attempt), asked)];
   if (version !== undefined) sides.push(await measure(`etcd ${version}`, makeRealServers, asked));
-  showProgress('');
   say(formatComparison(sides));
   if (version !== undefined) say(paragraph(DIFFERENCES));
   else if (!asked.onlyYours) {
@@ -47,17 +46,21 @@ export async function compare(exercise: Exercise, attempt: string, asked: Compar
   return problems.flat().length === 0;
 }
 
-async function measure(
+function measure(name: string, make: ServersMaker, asked: ComparisonOptions): Promise<Column> {
+  return withProgress(`${name}: starting`, (update) => measureColumn(name, make, asked, update));
+}
+
+async function measureColumn(
   name: string,
   make: ServersMaker,
   asked: ComparisonOptions,
+  showProgress: (sentence: string) => void,
 ): Promise<Column> {
   const column: Column = { name, speeds: new Map() };
   const kinds = interleaveFaults(asked.kills, asked.cuts);
   const timeStart = ({ leaders, startedMs }: ComparedServers) => {
     column.firstLeaderMs ??= (leaders[0]?.sinceMs ?? NaN) - startedMs;
   };
-  showProgress(`${name}: starting`);
   try {
     if (asked.seconds > 0 || kinds.length === 0) {
       await ComparedServers.during(make, false, async (servers) => {
@@ -95,11 +98,6 @@ function problemsOf(side: Column): readonly string[] {
 
 function say(text: string): void {
   process.stdout.write(`\n${text}\n`);
-}
-
-/** One line that replaces itself. A pipe gets only the result. */
-function showProgress(text: string): void {
-  if (process.stdout.isTTY && !isPlain()) process.stdout.write(`\r\u001B[K${text && ` ${text}`}`);
 }
 
 const DIFFERENCES = [

@@ -13,7 +13,7 @@ import { createLanguageService, type Project } from './language-service.ts';
 import { collectProject } from './project.ts';
 import { sampleById } from '../../../dev/checks/sample.ts';
 
-const json = JSON.stringify(collectProject().project);
+const json = JSON.stringify(collectProject());
 const project = JSON.parse(json) as Project;
 const service = createLanguageService(project, (path) => project.files[path]);
 

@@ -5,8 +5,7 @@ import { attemptConfig } from '../../../workspace/exercises/type-error.ts';
 import { ROOT } from '../../../workspace/system/paths.js';
 import { createLanguageService, type Project } from './language-service.ts';
 
-/** The project, and the files of the checkout that it was made from. */
-export function collectProject(): { project: Project; sources: readonly string[] } {
+export function collectProject(): Project {
   const config = ts.parseJsonConfigFileContent(attemptConfig(), ts.sys, ROOT);
   const declarations = new Map<string, string>();
   const program = ts.createProgram([join(ROOT, 'harness/author.ts')], {
@@ -33,13 +32,7 @@ export function collectProject(): { project: Project; sources: readonly string[]
     return text;
   }).errors("import {} from '#harness';");
 
-  const compiled = program.getSourceFiles().map(({ fileName }) => projectPath(fileName));
-  const sources = [
-    ...compiled.filter((path) => !path.includes('/node_modules/')),
-    ...Object.keys(files).filter((path) => path.endsWith('/package.json')),
-    ...roots,
-  ];
-  return { project: { options, roots, files }, sources };
+  return { options, roots, files };
 }
 
 /** Node's declarations have its whole manual as comments, and attempts can use hardly any of it. */

@@ -9,7 +9,8 @@ import { remove, removeFile } from '../../../base/platform/files.js';
 import { PRIVATE_NOTICE } from '../../../workspace/exercises/private-notice.ts';
 import { ROOT } from '../../../workspace/system/paths.js';
 import { command, outsideOfVitest } from '../command.ts';
-import { commitFiles, copyCheckout, copyCompiled } from '../copied-checkout.ts';
+import { copyCompiled } from '../copied-cache.ts';
+import { commitFiles, copyCheckout } from '../copied-checkout.ts';
 import { makeTemporaryFolder } from '../../../workspace/system/temporary-folder.ts';
 import { fetchUnpooled } from '../fetch-unpooled.ts';
 

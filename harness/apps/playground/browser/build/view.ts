@@ -1,6 +1,6 @@
 // Draws the state of the stage Build (state.ts) into the page, whenever workbench.ts performs a `show` effect. The task,
 // the run, the hints, the finish and the footer have files of their own.
-import { progressText } from '../../../../teaching/projects/progress.ts';
+import { progressText } from '../../../../teaching/guarantee/progress-text.ts';
 import type { RecordedCall } from '../../../../engine/counterexample/code-listing/recording.ts';
 import { element, fill } from '../../../../web/dom.ts';
 import { isProjected } from '../../../../web/storage.ts';
@@ -99,7 +99,9 @@ function showTabs(state: State): void {
   const ids = exercise.promises.map(({ id }) => id);
   const isFirstRun = judging !== undefined && state.outcomes.size < ids.length;
   const progress =
-    judging && exercise.isProject ? progressText(ids, ids.indexOf(judging)) : undefined;
+    judging && exercise.isProject
+      ? `${progressText('level', ids, ids.indexOf(judging))} …`
+      : undefined;
   const activity = progress ?? (isFirstRun ? 'The tests are running…' : 'Tests run as you type');
   fill('how', trouble?.isHalfTyped ? trouble.sentence : activity);
   element('how').className = trouble?.isHalfTyped ? 'trouble' : '';

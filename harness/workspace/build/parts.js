@@ -1,0 +1,32 @@
+// @ts-check
+// The harness is compiled in parts, each when a command first needs it, so that nobody waits for code that they don't run.
+
+/**
+ * A part is one of these:
+ * - a bundle of commands, which is a few large files instead of hundreds, and loads in half the time
+ * - a worker's bundle, with the launcher that starts it
+ * - `modules`, in which each source file is a file of its own, as `engine/simulator/trace.js`. Tests import those, and
+ *   their stack traces name the source.
+ *
+ * @typedef {keyof typeof BUNDLES | 'other-commands' | Worker | 'modules'} Part
+ */
+
+/** @typedef {(typeof WORKERS)[number]} Worker */
+
+/** The programs of programs.js that run an attendee's code. */
+export const WORKERS = /** @type {const} */ (['judgeWorker', 'participant']);
+
+/** Commands that people use together share a bundle, because they also share most of their code. */
+const BUNDLES = {
+  testing: ['start', 'test'],
+  learning: ['hint', 'trace', 'replay', 'diff', 'reset', 'restore', 'catch-up', 'bet', 'help'],
+};
+
+/** All parts. @type {readonly Part[]} */
+export const PARTS = ['testing', 'learning', 'other-commands', ...WORKERS, 'modules'];
+
+/** The part that has a command. @returns {Part} */
+export function bundleOf(/** @type {string} */ command) {
+  const names = /** @type {(keyof typeof BUNDLES)[]} */ (Object.keys(BUNDLES));
+  return names.find((name) => BUNDLES[name].includes(command)) ?? 'other-commands';
+}
