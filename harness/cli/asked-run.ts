@@ -21,6 +21,7 @@ import type { Outcome } from '../teaching/guarantee/judge.ts';
 import { type ExerciseResult, run, type RunOptions } from '../workspace/runner/run.ts';
 import { checkOnly } from '../workspace/runner/check-only.ts';
 import { runAskedSolution } from './asked-solution.ts';
+import { judgeShownFailure } from './shown-failure.ts';
 
 /** The options that say what to judge, and how. */
 export interface AskedOptions {
@@ -61,7 +62,7 @@ export interface AskedRun {
 export async function runAsked(
   query: string | undefined,
   options: AskedOptions,
-  { onFirstFailure, ...more }: ReportingOptions = {},
+  { onFirstFailure, prefersShown, ...more }: ReportingOptions = {},
 ): Promise<AskedRun> {
   const place = query === undefined || query === 'all' ? undefined : placeNamed(query);
   const typed = options.from ?? (place?.isOurs === false ? place.path : undefined);
@@ -69,6 +70,9 @@ export async function runAsked(
   const source = typed === undefined ? undefined : typedPath(typed, workingDirectory());
   const { chosen, missing = [] } = choose(place?.exercise.id ?? query, from);
   const id = chosen.length === 1 ? await resolveLevel(chosen[0]!, options.only) : options.only;
+  const isUsual = chosen.length === 1 && (id ?? options.seed ?? options.runs) === undefined;
+  const shown = prefersShown && isUsual && (await judgeShownFailure(chosen[0]!, { ...more, from }));
+  if (shown) return { results: [shown], from, source, missing };
   const results = await run(chosen, {
     ...options,
     ...more,
@@ -81,6 +85,8 @@ export async function runAsked(
 }
 
 interface ReportingOptions extends Pick<RunOptions, 'trace'> {
+  /** If the guarantee that was shown last is still violated, the others aren't judged. */
+  readonly prefersShown?: boolean;
   /** As for `run`, which only reports a failure early if it judges a single exercise. */
   readonly onFirstFailure?: (failure: Outcome, exercise: Exercise, from?: string) => Promise<void>;
 }
