@@ -105,7 +105,10 @@ function withSaid(result: CommandResult): CheckoutResult {
   return { ...result, said: (result.stdout + result.stderr).replace(/\s+/g, ' ') };
 }
 
-/** Imports a file of a copy's compiled harness, such as `workspace/exercises/catalog.js`. Its root is the copy. */
+/**
+ * Imports a file of a copy's compiled harness, such as `workspace/exercises/catalog.js`. Its root is the copy, whose
+ * `name` mustn't have a %, because vitest would decode it.
+ */
 export function importFrom<Module>({ root }: CopiedCheckout, file: string): Promise<Module> {
   const path = join(compiledFolder(realpathSync(root) + sep), 'modules/harness', file);
   return import(/* @vite-ignore */ pathToFileURL(path).href);

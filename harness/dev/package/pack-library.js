@@ -2,6 +2,7 @@
 // Writes the library's tarball into the current folder. People run this in their own project, as docs/library/README.md
 // says. It's plain JavaScript, because a fresh clone doesn't have the packages that run TypeScript yet.
 import { install } from '../../base/packages.js';
+import { withProgress } from '../../base/progress.js';
 import { checkNode } from '../../base/node-version.js';
 import { reportError } from '../../base/user-error.js';
 import { ROOT } from '../../workspace/system/paths.js';
@@ -15,7 +16,7 @@ try {
   const { register } = await import('tsx/esm/api');
   register();
   const { packLibrary } = await import('./library.ts');
-  const file = await packLibrary(project);
+  const file = await withProgress('Packing the library', () => packLibrary(project));
   process.stdout.write(
     `Wrote ${file}. Commit it with your project, because npm ci installs the library from it.\nNext: npm install --save-dev ./${file}\n`,
   );

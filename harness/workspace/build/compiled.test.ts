@@ -18,3 +18,16 @@ test.for(['node_modules/.package-lock.json', 'package-lock.json'])(
     expect(new Set([withoutRecord, installed, upgraded]).size).toBe(3);
   },
 );
+
+test.for([
+  ['engine/simulator/network.ts', true],
+  ['apps/playground/browser/main.ts', true],
+  ['web/page.css', true],
+  ['engine/simulator/network.test.ts', false],
+] as const)('whether a change to %s discards the cache: %s', ([file, discards]) => {
+  const root = makeTemporaryFolder() + sep;
+  save(join(root, 'harness', file), 'before');
+  const before = compiledFolder(root);
+  save(join(root, 'harness', file), 'and after');
+  expect(compiledFolder(root) !== before).toBe(discards);
+});
