@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import { simulateGossip } from './simulation.ts';
-import { bench } from './index.ts';
+import { measureEngine } from './engine.ts';
 
 test('the benchmark prints tables that fit into 80 columns and need no colour', async () => {
   const lines: string[] = [];
 
-  await bench((line) => lines.push(line), 'tiny');
+  await measureEngine((line) => lines.push(line), 'tiny');
 
   expect(lines.filter((line) => line.length > 80)).toEqual([]);
   expect(lines.join('\n')).toMatch(/^[\x20-\x7e\n]+$/);

@@ -4,8 +4,8 @@ import { linearizability } from './linearizability.ts';
 import { outbox } from './outbox.ts';
 import { simulation } from './simulation.ts';
 
-/** Runs the benchmarks of `npm run bench`, one after the other. */
-export async function bench(
+/** Runs the benchmarks of `npm run bench engine`, one after the other. */
+export async function measureEngine(
   print: (line: string) => void,
   effort: 'full' | 'tiny' = 'full',
 ): Promise<void> {
