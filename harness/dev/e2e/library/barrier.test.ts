@@ -19,13 +19,7 @@ const log = vi.spyOn(console, 'log').mockImplementation(() => {});
 vi.spyOn(console, 'error').mockImplementation(() => {});
 
 beforeAll(async () => {
-  ({ root } = await projectWithScripts(
-    'pg@8.23.1',
-    'ioredis@6.2.0',
-    'redis@6.4.0',
-    'postgres@4.4.0',
-    'ws@8.23.4',
-  ));
+  ({ root } = await projectWithScripts());
   load = createRequire(join(root, 'package.json'));
   library = load(NAME);
   for (const name of ['pg', 'ioredis', 'redis', 'postgres']) load(name);

@@ -33,11 +33,7 @@ const stores: Record<string, (new () => Library.Process) & { stop(): Promise<voi
 const log = vi.spyOn(console, 'log').mockImplementation(() => {});
 
 beforeAll(async () => {
-  project = await projectWithScripts(
-    ...[...TABLE.values()].flat(),
-    'reflect-metadata@0.2.2',
-    'rxjs@7.8.2',
-  );
+  project = await projectWithScripts();
   vi.stubEnv('AWS_EC2_METADATA_DISABLED', 'true');
   for (const name of ['AWS_CONFIG_FILE', 'AWS_SHARED_CREDENTIALS_FILE'])
     vi.stubEnv(name, join(project.root, 'none'));

@@ -1,9 +1,10 @@
 import { execSync } from 'node:child_process';
 import { existsSync, mkdtempSync, readFileSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { realPath } from '../../../base/platform/real-path.js';
 import { ROOT } from '../../../workspace/system/paths.js';
+import { makeTemporaryFolder } from '../../../workspace/system/temporary-folder.ts';
 import { buildScripts } from '../../package/library.ts';
 import { copyCheckout } from '../copied-checkout.ts';
 import { Folder } from '../setup/small-kata.ts';
@@ -30,22 +31,50 @@ export async function projectWithLibrary(files: Record<string, string>): Promise
 }
 
 /**
- * For tests: a project with these packages from the registry, and the library's scripts where npm would put them. That
- * saves the checkout, the types and the tarball.
+ * For tests: a project with the packages of the manual's table, `MORE_PACKAGES`, and the library's scripts where npm
+ * would put them. That saves the checkout, the types and the tarball. All these projects share one `node_modules`.
  */
-export async function projectWithScripts(...packages: readonly string[]): Promise<Folder> {
-  const project = emptyProject();
-  execSync(`npm install --prefer-offline --no-audit --ignore-scripts ${packages.join(' ')}`, {
-    cwd: project.root,
+export async function projectWithScripts(): Promise<Folder> {
+  // The threads of a test run have their temporary folders in one parent, which goes when the run ends.
+  const shared = join(dirname(makeTemporaryFolder()), 'shared packages');
+  const modules = join(shared, 'node_modules');
+  await navigator.locks.request(shared, async () => {
+    if (!existsSync(join(modules, NAME, 'package.json'))) await installAll(shared);
   });
-  const installed = join(project.root, 'node_modules', NAME);
+  const project = emptyProject();
+  symlinkSync(modules, join(project.root, 'node_modules'), 'junction');
+  return project;
+}
+
+/** What the tests need besides the packages in the manual's table. */
+const MORE_PACKAGES = [
+  'drizzle-orm@0.45.4',
+  'jest@30.5.2',
+  // NestJS needs these two.
+  'reflect-metadata@0.2.2',
+  'rxjs@7.8.2',
+  // ordinary/table.js imports the rest.
+  'debug@4.4.3',
+  'dequal@2.0.3',
+  'pino@10.4.0',
+  'sinon@22.1.0',
+  'timekeeper@2.3.1',
+  'winston@3.19.0',
+];
+
+/** The library's package.json is written last. */
+async function installAll(root: string): Promise<void> {
+  new Folder(root).write({ 'package.json': '{}' });
+  const packages = [...[...testedPackages().values()].flat(), ...MORE_PACKAGES];
+  execSync(`npm install --prefer-offline --no-audit --ignore-scripts ${packages.join(' ')}`, {
+    cwd: root,
+  });
   // The kata's own copies save an installation.
   for (const name of ['vitest', 'vite']) {
-    const link = join(project.root, 'node_modules', name);
+    const link = join(root, 'node_modules', name);
     if (!existsSync(link)) symlinkSync(join(ROOT, 'node_modules', name), link, 'junction');
   }
-  await buildScripts(installed);
-  return project;
+  await buildScripts(join(root, 'node_modules', NAME));
 }
 
 /** Runs vitest in a project of `projectWithScripts`, and returns what it prints. */

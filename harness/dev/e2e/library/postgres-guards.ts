@@ -221,7 +221,7 @@ export function testGuards(getFixture: () => PostgresFixture): void {
   test('Fastify answers with rows from a second copy of pg', async () => {
     const Db = await library.postgres({ schema: 'create table t as select 7 as n', url });
     onTestFinished(Db.stop);
-    const second = join(root, 'node_modules/other/node_modules/pg');
+    const second = join(root, 'other/node_modules/pg');
     copy(join(root, 'node_modules/pg'), second);
     const { Pool } = load(second);
     const fastify = load('fastify');

@@ -91,7 +91,7 @@ describe.runIf(findPrograms())('the built library, if PostgreSQL is installed', 
   const log = vi.spyOn(console, 'log').mockImplementation(ignore);
 
   beforeAll(async () => {
-    project = await projectWithScripts('pg@8.23.1', 'drizzle-orm@0.45.4', 'fastify@5.12.10');
+    project = await projectWithScripts();
     undos.push(() => remove(project.root));
     load = createRequire(join(project.root, 'package.json'));
     library = load(NAME);

@@ -273,7 +273,7 @@ describe.runIf(hasRedis())('the built library, if Redis is installed', () => {
   let plain: ReturnType<typeof spawn>;
 
   beforeAll(async () => {
-    project = await projectWithScripts('ioredis@6.2.0');
+    project = await projectWithScripts();
     const load = createRequire(join(project.root, 'package.json'));
     library = load(NAME);
     IoRedis = load('ioredis');

@@ -9,17 +9,7 @@ import { sampleOf } from '../../checks/sample.ts';
 import { outsideOfVitest } from '../command.ts';
 import type { Folder } from '../setup/small-kata.ts';
 import { testBarrierUnderJest } from './barrier-jest.ts';
-import { blocksOf, NAME, pageOf, projectWithScripts, testedPackages } from './packed-library.ts';
-
-/** What the table imports. */
-const PACKAGES = [
-  'dequal@2.0.3',
-  'debug@4.4.3',
-  'pino@10.4.0',
-  'sinon@22.1.0',
-  'timekeeper@2.3.1',
-  'winston@3.19.0',
-];
+import { blocksOf, NAME, pageOf, projectWithScripts } from './packed-library.ts';
 
 /** Node's arguments for each runner, in a folder below the project. */
 const RUNNERS: Record<string, (hasLibrary: boolean) => readonly string[]> = {
@@ -38,8 +28,7 @@ const HANG_MS = 300_000;
 
 let project: Folder;
 beforeAll(async () => {
-  const ofFirstExample = ['Express', 'axios'].flatMap((row) => testedPackages().get(row) ?? []);
-  project = await projectWithScripts('jest@30.5.2', ...ofFirstExample, ...PACKAGES);
+  project = await projectWithScripts();
 });
 afterAll(() => remove(project.root));
 

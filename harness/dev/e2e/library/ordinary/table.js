@@ -1,5 +1,6 @@
 // Ordinary tests, which the library must not break. Each passes in plain Node, and ../runners.test.ts demands the same
-// with the built library, under vitest, Jest and node:test. To add a row, write a test, and name any new package there.
+// with the built library, under vitest, Jest and node:test. To add a row, write a test, and name any new package in
+// ../packed-library.ts.
 import { assertLogs, assertRefused, inProcess } from './in-process.js';
 import assert from 'node:assert/strict';
 import fs from 'node:fs';
