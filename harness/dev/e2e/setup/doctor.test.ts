@@ -1,8 +1,9 @@
 import { renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, describe, expect, onTestFinished, test } from 'vitest';
+import { git } from '../../../base/git.js';
 import { spawnCommand } from '../command.ts';
-import { copyCheckout } from '../copied-checkout.ts';
+import { commitFiles, copyCheckout } from '../copied-checkout.ts';
 
 const checkout = copyCheckout();
 const lockfile = join(checkout.root, 'package-lock.json');
@@ -34,15 +35,16 @@ describe('npm run doctor', () => {
   });
 
   test('names safe.directory if git distrusts the folder, as do the commands that need git', async () => {
-    const other = copyCheckout({ git: true });
-    onTestFinished(other.remove);
+    git(checkout.root, ['init', '--quiet']);
+    onTestFinished(() => rmSync(join(checkout.root, '.git'), { recursive: true }));
+    commitFiles(checkout.root, 'exercises/01-lamport-clock');
     const env = {
       GIT_TEST_ASSUME_DIFFERENT_OWNER: '1',
-      GIT_CONFIG_GLOBAL: join(other.root, 'no settings'),
+      GIT_CONFIG_GLOBAL: join(checkout.root, 'no settings'),
       GIT_CONFIG_NOSYSTEM: '1',
     };
     for (const line of ['doctor', 'reset 01', 'diff 01 --stub', 'room --prepare']) {
-      const { exitCode, said } = await other.ran(line.split(' '), env);
+      const { exitCode, said } = await checkout.ran(line.split(' '), env);
       expect(said).toMatch(/git distrusts .* Next: git config --global --add safe.directory "/);
       expect(exitCode).not.toBe(0);
     }
