@@ -7,6 +7,7 @@ import { compress } from 'hono/compress';
 import { etag } from 'hono/etag';
 import { jwt, sign } from 'hono/jwt';
 import { beforeAll, expect, test, vi } from 'vitest';
+import { ensureCompiled } from '../workspace/build/compiled.js';
 import { failureText } from './failure-of.ts';
 import { fuzz, modelCheck, Process } from './index.ts';
 
@@ -121,17 +122,17 @@ test('process.exit fails an invariant, and modelCheck', async () => {
   );
 });
 
-test('neither a kept exit nor a late promise ends Node with success', { timeout: 60_000 }, () => {
+test('neither a kept exit nor a late promise ends Node with success', async () => {
   const script = `
     const { exit } = process;
-    const { fuzz, Service } = await import('${new URL('index.ts', import.meta.url)}');
+    const { fuzz, Service } = await import('${new URL('library/index.js', await ensureCompiled())}');
     let connect;
     const connected = new Promise((resolve) => (connect = resolve));
     class Quitter extends Service { start() { exit(0); } }
     class Waiter extends Service { async start() { setTimeout(() => {}); await connected; } }
     await fuzz({ processes: { Quitter, Waiter }, invariant: () => true }, { runs: 2 });
     connect();`;
-  const args = ['--import=tsx', '--input-type=module', '-e', script];
+  const args = ['--input-type=module', '-e', script];
   const { status, stderr } = spawnSync(process.execPath, args, { encoding: 'utf8' });
   expect([status, stderr]).toEqual([1, expect.stringContaining('settled after fuzz')]);
 });

@@ -11,11 +11,15 @@ import { connect, createServer } from 'node:net';
 import { beforeAll, expect, onTestFinished, test, vi } from 'vitest';
 import { failureText } from '../failure-of.ts';
 import { fuzz, Service, allowRealConnection, modelCheck } from '../index.ts';
+import { ensureCompiled } from '../../workspace/build/compiled.js';
 import { makeTemporaryFolder } from '../../workspace/system/temporary-folder.ts';
 import { runInProcess } from '../in-process.ts';
 
+/** Scripts import the compiled library, which loads much faster than its sources. */
+const LIBRARY = new URL('library/index.js', await ensureCompiled());
+
 function runScript(script: string) {
-  const args = ['--import=tsx', '--input-type=module', '-e', script];
+  const args = ['--input-type=module', '-e', script];
   return spawnSync(process.execPath, args, { encoding: 'utf8' });
 }
 
@@ -28,7 +32,7 @@ test('importing the library installs no hook, which would slow every promise dow
       mock.method(Object.getPrototypeOf(hooks.createHook({})), 'enable'),
       ...Object.keys(v8.promiseHooks).map((name) => mock.method(v8.promiseHooks, name)),
     ];
-    await import('${new URL('../index.ts', import.meta.url)}');
+    await import('${LIBRARY}');
     console.log(spies.flatMap((spy) => spy.mock.calls).length + ' hooks');`);
   expect(stdout).toBe('0 hooks\n');
 });
@@ -139,7 +143,7 @@ test.for([
   ["a listener for Node's end", "process.once('beforeExit', send)"],
 ])("%s can't send after the test, and a plain script then ends with an error", ([, client]) => {
   const script = `
-    const { fuzz, Service } = await import('${new URL('../index.ts', import.meta.url)}');
+    const { fuzz, Service } = await import('${LIBRARY}');
     const { connect, createServer } = await import('node:net');
     const { setTimeout: sleep } = await import('node:timers/promises');
     const server = createServer((socket) => socket.unref().on('data', () => process.exit(7))).listen(0, '127.0.0.1').unref();

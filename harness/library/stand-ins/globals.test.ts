@@ -2,6 +2,7 @@
 import { execFileSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
+import { ensureCompiled } from '../../workspace/build/compiled.js';
 
 /** The differences that remain, each with its reason. */
 const UNAVOIDABLE = [
@@ -19,9 +20,9 @@ const UNAVOIDABLE = [
   /^crypto\.(prng|rng|pseudoRandomBytes): isn't /,
 ];
 
-test('all globals and built-in modules look as in plain Node, before, during and after fuzz', () => {
-  const program = fileURLToPath(new URL('observe-globals.ts', import.meta.url));
-  const printed = execFileSync(process.execPath, ['--import=tsx', program], { encoding: 'utf8' });
+test('all globals and built-in modules look as in plain Node, before, during and after fuzz', async () => {
+  const program = new URL('library/stand-ins/observe-globals.js', await ensureCompiled());
+  const printed = execFileSync(process.execPath, [fileURLToPath(program)], { encoding: 'utf8' });
   const report: { replaced: string[]; differences: Record<string, string[]> } = JSON.parse(
     printed.trim().split('\n').at(-1)!,
   );
