@@ -13,6 +13,8 @@ export class TimerOrigins {
   /** The callback for `settings.onTimer`. */
   readonly onTimer = (process: string, ms: number): void => {
     const key = `${process} ${ms}`;
+    // The empty name is final, and a poller may set its timer thousands of times.
+    if (this.#packages.get(key) === '') return;
     const name = packageIn(captureCallSite().stack)?.name ?? '';
     this.#packages.set(key, (this.#packages.get(key) ?? name) === name ? name : '');
   };
