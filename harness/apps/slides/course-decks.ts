@@ -21,9 +21,10 @@ export function courseDecks(): Plugin {
     transform(code, id) {
       if (!id.endsWith('/scenes/scenes.ts')) return undefined;
       // Find the imported scenes whose solution is gone, and delete every line that names one of them.
-      const lost = [...code.matchAll(/^import \{ (\w+) \} from '(.*)'/gm)]
+      const lost = [...code.matchAll(/^import \{ (.+) \} from '(.*)'/gm)]
         .filter(([, , file = '']) => lacksSolution(join(dirname(id), file)))
-        .map(([, name]) => new RegExp(`.*\\b${name}\\b.*`, 'g'));
+        .flatMap(([, names = '']) => names.split(', '))
+        .map((name) => new RegExp(`.*\\b${name}\\b.*`, 'g'));
       return lost.reduce((rest, lines) => rest.replaceAll(lines, ''), code);
     },
     hotUpdate({ file }) {
