@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { marked, type Tokens } from 'marked';
+import { oncePerCommand } from '../../base/invocation.js';
 import type { Exercise } from './catalog.ts';
 
 /** A guarantee as the README of its exercise lists it. */
@@ -13,7 +14,13 @@ export interface GuaranteeRow {
 
 /** The guarantees of an exercise, read from its README: that takes no run. */
 export function guaranteeTable({ readme }: Pick<Exercise, 'readme'>): readonly GuaranteeRow[] {
-  const tokens = marked.lexer(readFileSync(readme, 'utf8'));
+  const lesson = readFileSync(readme, 'utf8');
+  // Grading asks for each student, and parsing a lesson takes milliseconds.
+  return oncePerCommand(`guarantees in ${lesson}`, () => parseTable(lesson));
+}
+
+function parseTable(lesson: string): readonly GuaranteeRow[] {
+  const tokens = marked.lexer(lesson);
   const title = tokens.findIndex(
     (token) => token.type === 'heading' && token.text === 'What is checked',
   );

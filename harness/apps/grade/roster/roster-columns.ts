@@ -5,7 +5,8 @@ export type ColumnRole = keyof typeof TITLES;
 
 /** Undefined for a title that isn't known. */
 export function roleOf(title: string): ColumnRole | undefined {
-  return (Object.keys(TITLES) as ColumnRole[]).find((role) => TITLES[role].test(bare(title)));
+  const letters = bare(title);
+  return (Object.keys(TITLES) as ColumnRole[]).find((role) => TITLES[role].test(letters));
 }
 
 /** Where a title is, whatever its capitals, accents, spaces and punctuation. -1 if it's missing. */
