@@ -15,8 +15,10 @@ import { copyCompiled } from '../copied-cache.ts';
 import { commitFiles, copyCheckout } from '../copied-checkout.ts';
 import { deadLinksIn } from '../maintainer/dead-links.ts';
 import { findSolutionLines, unpackPlayground } from './packed-playground.ts';
+import { cachePlaygroundScripts, keepOnly } from './small-checkout.ts';
 import { makeTemporaryFolder } from '../../../workspace/system/temporary-folder.ts';
 
+await cachePlaygroundScripts();
 const instructor = copyCheckout({ git: true });
 const folder = makeTemporaryFolder('hand out ');
 const [handOut, attendee] = [join(folder, 'for class'), join(folder, 'attendee')];
@@ -40,6 +42,8 @@ async function told(line: string, root = attendee, ...more: readonly string[]) {
 }
 
 beforeAll(() => {
+  // The hand-out has every lesson, but only an exercise with a solution has its run recorded, which takes long.
+  keepOnly(instructor.root, 'solutions', ['00', '01', '05']);
   // An instructor may have committed an answer.
   instructor.write(attempt, instructor.read(solution));
   commitFiles(instructor.root);
@@ -129,8 +133,10 @@ test.each([
 test('playground works, and its page has the stub instead of the attempt', () => {
   const course = join(attendee, 'exercises/course.txt');
   writeFileSync(course, '00\n01\n');
+  keepOnly(attendee, 'exercises/outages', ['chatgpt']);
   const { exitCode, stdout, stderr } = spawnCommand(['playground'], { root: attendee });
   rmSync(course);
+  git(attendee, ['checkout', '--', 'exercises/outages']);
   const said = (stdout + stderr).replaceAll(/\s+/g, ' ');
   expect(said).toMatch(/playground\.html/);
   expect(said).not.toMatch(MISSING);
@@ -184,9 +190,9 @@ test('no link leads to a lesson that the course lacks', () => {
   expect(deadLinksIn(small)).toEqual([]);
 });
 
-test("a folder with other files isn't touched", () => {
+test("a folder with other files isn't touched", async () => {
   for (const other of [folder, instructor.root, join(handOut, 'README.md')])
-    expect(instructor.spawned(['update', '--hand-out', other]).said).toMatch(
+    expect((await instructor.told('update', '--hand-out', other)).said).toMatch(
       /has other files, so nothing was done/,
     );
 });

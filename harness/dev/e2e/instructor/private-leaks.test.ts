@@ -10,7 +10,8 @@ import { PRIVATE_NOTICE } from '../../../workspace/exercises/private-notice.ts';
 import { ROOT } from '../../../workspace/system/paths.js';
 import { command, outsideOfVitest } from '../command.ts';
 import { copyCompiled } from '../copied-cache.ts';
-import { commitFiles, copyCheckout } from '../copied-checkout.ts';
+import { commitFiles } from '../copied-checkout.ts';
+import { cachePlaygroundScripts, copySmallCheckout } from './small-checkout.ts';
 import { makeTemporaryFolder } from '../../../workspace/system/temporary-folder.ts';
 import { fetchUnpooled } from '../fetch-unpooled.ts';
 
@@ -19,7 +20,8 @@ const MARKER = ['planted', 'marker'].join('-');
 const PRIVATE = 'solutions/01-lamport-clock/private.test.ts';
 const EXERCISE = 'exercises/01-lamport-clock';
 const PUBLIC = `${EXERCISE}/lamport-clock.test.ts`;
-const lecturer = copyCheckout({ git: true, name: 'lecturer ' });
+await cachePlaygroundScripts();
+const lecturer = copySmallCheckout(['00', '01', 'chatgpt'], { name: 'lecturer ' });
 const { root, write } = lecturer;
 const folder = makeTemporaryFolder('private ');
 
@@ -81,11 +83,21 @@ beforeAll(() => {
 
 afterAll(() => lecturer.remove());
 
-test('no built page has private guarantees', () => {
-  expect(lecturer.spawned(['slides', '--build']).exitCode).toBe(0);
-  const pages = readdirSync(join(root, '.kata/slides'))
-    .map((name) => unpacked(lecturer.read('.kata/slides', name)))
-    .join('');
+test('slides --build makes a folder with all pages, and none has private guarantees', () => {
+  const { exitCode, stdout } = lecturer.spawned(['slides', '--build']);
+  expect(stdout).toMatch(/^Slides: .*index\.html\nNext: open it in a browser/);
+  expect(exitCode).toBe(0);
+  const names = readdirSync(join(root, '.kata/slides')).toSorted();
+  expect(names).toEqual([
+    'catch.html',
+    'index.html',
+    'outages.html',
+    'playground-types.js',
+    'playground.html',
+    'slides.css',
+    'slides.js',
+  ]);
+  const pages = names.map((name) => unpacked(lecturer.read('.kata/slides', name))).join('');
   expectOnlyPublic(pages);
   expect(pages.includes('grades this exercise with private guarantees')).toBe(true);
 });
@@ -142,13 +154,13 @@ test('an import of them stops the hand-out and the pages', () => {
     expect(lecturer.spawned(args).said).toContain(`${PUBLIC} imports private.test.ts`);
 });
 
-test('so does a file in exercises/, as long as the last commit has it', () => {
+test('so does a file in exercises/, as long as the last commit has it', async () => {
   const stray = `${EXERCISE}/private.test.ts`;
   git(root, ['mv', PRIVATE, stray]);
   commitFiles(root, '.');
-  expect(lecturer.spawned(['slides', '--build']).said).toContain(`Students would get ${stray}`);
+  expect((await lecturer.told('slides', '--build')).said).toContain(`Students would get ${stray}`);
   remove(join(root, stray));
-  expect(lecturer.spawned(['update', '--hand-out', join(folder, 'no')]).said).toContain(
+  expect((await lecturer.told('update', '--hand-out', join(folder, 'no'))).said).toContain(
     `Students would get ${stray}`,
   );
 });

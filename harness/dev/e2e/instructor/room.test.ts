@@ -7,13 +7,13 @@ import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { timeOfDay } from '../../../apps/room/browser/clock.ts';
 import type { DayPlan } from '../../../apps/room/plan/stop.ts';
-import { exercises } from '../../../workspace/exercises/catalog.ts';
 import { isSample } from '../../checks/sample.ts';
 import { lacksChromium, shareChromium } from '../pages/chromium.ts';
 import { outsideOfVitest, temporaryIn } from '../command.ts';
 import { copyCheckout } from '../copied-checkout.ts';
 import { findBarriersInEachView } from '../pages/each-view.ts';
 import { Lectern } from './lectern.ts';
+import { cachePlaygroundScripts, copySmallCheckout } from './small-checkout.ts';
 import { Folder } from '../setup/small-kata.ts';
 import { terminal } from '../terminal.ts';
 import { watchPage } from '../pages/watched-page.ts';
@@ -25,11 +25,11 @@ import { fetchUnpooled } from '../fetch-unpooled.ts';
 const [AGENDA, TAUGHT] = isSample
   ? ['first-session', ['00', '01']]
   : ['one-day', ['00', '01', '02', '05', '06']];
-const checkout = copyCheckout({ git: true });
-// Without the other exercises, it's quicker to build and to grade.
-for (const { id } of exercises().filter((each) => !TAUGHT.includes(each.id.slice(0, 2)))) {
-  rmSync(join(checkout.root, 'exercises', id), { recursive: true });
-}
+await cachePlaygroundScripts();
+/** After a change to any of its files or commits, the next room would build all pages again. */
+const checkout = copySmallCheckout([...TAUGHT, 'aws-dns']);
+/** Another laptop, which has the whole kata. */
+const laptop = copyCheckout({ git: true });
 const folder = makeTemporaryFolder('room ');
 
 /** `npm run room`, with the addresses that it printed. */
@@ -77,6 +77,7 @@ beforeAll(async () => {
 afterAll(async () => {
   await room.end('SIGINT');
   await checkout.remove();
+  await laptop.remove();
 });
 
 test("the editor's language service is next to the kata's page", async () => {
@@ -274,7 +275,7 @@ describe.skipIf(lacksChromium || !hasTmux())('a workshop', () => {
     const address = new URL(room.addresses.attendees);
     const command = `'${process.execPath}' harness/cli/launch.js start --room`;
     const screen = terminal(`${command} ${address.host}${address.pathname}`, {
-      cwd: checkout.root,
+      cwd: laptop.root,
     });
     await screen.says('Your name');
     screen.press('Bob Enter');
@@ -285,7 +286,7 @@ describe.skipIf(lacksChromium || !hasTmux())('a workshop', () => {
     screen.press('g');
     await screen.says('Your instructor has all your files.');
     const attempt = 'exercises/01-lamport-clock/lamport-clock.ts';
-    checkout.write(attempt, `${checkout.read(attempt)}// A change\n`);
+    laptop.write(attempt, `${laptop.read(attempt)}// A change\n`);
     await screen.says('Your instructor has an older version of your code.');
     await instructor.getByText('Older version: Bob.').waitFor();
     screen.press('s');
@@ -306,7 +307,7 @@ describe.skipIf(lacksChromium || !hasTmux())('a workshop', () => {
     expect.soft(await findBarriersInEachView(projector)).toEqual([]);
 
     screen.close();
-    const left = terminal(`${command} none`, { cwd: checkout.root });
+    const left = terminal(`${command} none`, { cwd: laptop.root });
     await left.says("You aren't in a room any more.");
     await lectern.slide.getByText('3 here').waitFor();
   });
@@ -422,31 +423,18 @@ test.each([
   ['room --port 10080', 'Browsers block port 10080'],
   ['room --prepare 9999', 'A room has at most 500 seats. Next: npm run room -- --prepare 40 '],
   ['start --room abc', /^abc isn't the address of a room\..* Next: npm start -- --room \S+ $/],
-])('%s gets a sentence and the next command', (typed, answer) => {
-  const { exitCode, said } = checkout.spawned(typed.split(' '));
+])('%s gets a sentence and the next command', async (typed, answer) => {
+  const { exitCode, said } = await laptop.told(...typed.split(' '));
   expect(said).toMatch(answer);
   expect(exitCode).toBe(2);
 });
 
 test.skipIf(!hasTmux())('Ctrl-C also ends the question for a name', async () => {
   const command = `'${process.execPath}' harness/cli/launch.js start --room ${room.addresses.attendees}`;
-  const screen = terminal(command, { cwd: checkout.root });
+  const screen = terminal(command, { cwd: laptop.root });
   await screen.says('Your name');
   screen.press('C-c');
   await screen.says('it ended with 130');
-});
-
-test("a clone gets the instructor's new commit, also an amended one, without a restart", () => {
-  const instructor = new Folder(checkout.root);
-  const url = `${new URL(room.addresses.attendees).origin}/kata.git`;
-  const attendee = new Folder(join(checkout.root, '.kata', 'clone'));
-  const direct = { no_proxy: '127.0.0.1' };
-  instructor.run('git', ['clone', '--quiet', url, attendee.root], direct);
-  for (const how of [['--message=A fix'], ['--amend', '--message=A better fix']]) {
-    instructor.git('commit', '--allow-empty', ...how);
-    attendee.run('git', ['fetch'], direct);
-    expect(attendee.git('rev-parse', '@{upstream}')).toBe(instructor.git('rev-parse', 'HEAD'));
-  }
 });
 
 test('a certain port that somebody else has is refused', () => {
@@ -470,19 +458,27 @@ test.skipIf(process.platform === 'win32')(
   },
 );
 
-describe('--prepare', () => {
-  // The notes are made from the exercises, so these tests need all of them.
-  beforeAll(() => void new Folder(checkout.root).git('checkout', '--', 'exercises'));
+test("a clone gets the instructor's new commit, also an amended one, without a restart", () => {
+  const instructor = new Folder(checkout.root);
+  const url = `${new URL(room.addresses.attendees).origin}/kata.git`;
+  const attendee = new Folder(join(checkout.root, '.kata', 'clone'));
+  const direct = { no_proxy: '127.0.0.1' };
+  instructor.run('git', ['clone', '--quiet', url, attendee.root], direct);
+  for (const how of [['--message=A fix'], ['--amend', '--message=A better fix']]) {
+    instructor.git('commit', '--allow-empty', ...how);
+    attendee.run('git', ['fetch'], direct);
+    expect(attendee.git('rev-parse', '@{upstream}')).toBe(instructor.git('rev-parse', 'HEAD'));
+  }
+});
 
+describe('--prepare', () => {
   test('before the day, there is a mail with the address, a page for each seat, and the notes', async () => {
-    const read = (name: string) => checkout.read(join('.kata', 'before', name));
-    expect((await checkout.told('room', '--prepare')).said).toContain(
-      'Git has no remote on the web',
-    );
+    const read = (name: string) => laptop.read(join('.kata', 'before', name));
+    expect((await laptop.told('room', '--prepare')).said).toContain('Git has no remote on the web');
     const remote = 'https://ada:secret@example.com/our/kata.git';
-    spawnSync('git', ['remote', 'add', 'origin', remote], { cwd: checkout.root });
-    await checkout.told('room', '--prepare', '3');
-    spawnSync('git', ['remote', 'remove', 'origin'], { cwd: checkout.root });
+    spawnSync('git', ['remote', 'add', 'origin', remote], { cwd: laptop.root });
+    await laptop.told('room', '--prepare', '3');
+    spawnSync('git', ['remote', 'remove', 'origin'], { cwd: laptop.root });
     expect(read('mail.txt')).toContain('git clone https://example.com/our/kata kata\n');
     expect(read('seats.html').match(/<h1>Seat \d<\/h1>/g)).toHaveLength(3);
     for (const name of ['mail.txt', 'seats.html'])
@@ -495,24 +491,24 @@ describe('--prepare', () => {
   });
 
   test('the notes are those of the chosen agenda, and a course gets a file for each day', async () => {
-    const read = (name: string) => checkout.read(join('.kata', 'before', name));
-    await checkout.told('room', '--prepare', '--agenda', 'first-session');
+    const read = (name: string) => laptop.read(join('.kata', 'before', name));
+    await laptop.told('room', '--prepare', '--agenda', 'first-session');
     expect(read('notes.html')).toContain('<h1>01 Lamport clock</h1>');
     expect(read('notes.html')).toMatch(
       /AWS.*<h3>Right<\/h3>\s*<p>If <code>dns<\/code> keeps [^<]*<\/p>\s*<pre>/s,
     );
     expect(read('notes.html')).not.toContain('<h1>05 ');
-    await checkout.told('room', '--prepare', '--agenda', 'course');
+    await laptop.told('room', '--prepare', '--agenda', 'course');
     expect(read('notes-2.html')).toContain('<h1>12 ');
   });
 
   test("the notes say so if an exercise's NOTES.md is missing", async () => {
     const file = 'solutions/05-single-value-paxos/NOTES.md';
-    const text = checkout.read(file);
-    rmSync(join(checkout.root, file));
-    const { exitCode } = await checkout.told('room', '--prepare');
-    checkout.write(file, text);
+    const text = laptop.read(file);
+    rmSync(join(laptop.root, file));
+    const { exitCode } = await laptop.told('room', '--prepare');
+    laptop.write(file, text);
     expect(exitCode).toBe(0);
-    expect(checkout.read('.kata/before/notes.html')).toContain(`${file}</code> is missing`);
+    expect(laptop.read('.kata/before/notes.html')).toContain(`${file}</code> is missing`);
   });
 });

@@ -7,7 +7,6 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { deck } from '../../../apps/slides/deck.ts';
 import { serveSlides, type SlidesServer } from '../../../apps/slides/slides-server.ts';
 import { spawnCommand } from '../command.ts';
-import { copyCheckout } from '../copied-checkout.ts';
 import { ROOT } from '../../../workspace/system/paths.js';
 import { fetchUnpooled } from '../fetch-unpooled.ts';
 
@@ -76,26 +75,6 @@ describe('npm run slides', () => {
     expect(line).toMatch(/^Slides: http:\/\/localhost:\d+\/ \(Ctrl-C ends them\)$/);
     child.kill('SIGINT');
     expect(await ended).toEqual([0, null]);
-  });
-
-  test('builds a folder with all pages, and says where it is', async () => {
-    const checkout = copyCheckout();
-    checkout.write('exercises/course.txt', '00\n01\n');
-    const { exitCode, stdout } = checkout.spawned(['slides', '--build']);
-    expect(stdout).toMatch(/^Slides: .*index\.html\nNext: open it in a browser/);
-    const built = join(checkout.root, '.kata/slides');
-    const names = readdirSync(built).toSorted();
-    expect(names).toEqual([
-      'catch.html',
-      'index.html',
-      'outages.html',
-      'playground-types.js',
-      'playground.html',
-      'slides.css',
-      'slides.js',
-    ]);
-    expect(exitCode).toBe(0);
-    await checkout.remove();
   });
 
   test('without a Chromium it says what is missing, and what to do', () => {
