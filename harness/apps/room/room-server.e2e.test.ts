@@ -16,6 +16,7 @@ import { Member, NO_WISHES } from './member.ts';
 import { type RoomServer, serveRoom } from './room-server.ts';
 import { makeTemporaryFolder } from '../../workspace/system/temporary-folder.ts';
 import { fetchUnpooled } from '../../dev/e2e/fetch-unpooled.ts';
+import { Folder } from '../../dev/e2e/setup/small-kata.ts';
 import { LIMITS } from '../../teaching/attempt/limits.ts';
 
 const folder = makeTemporaryFolder('kata room ');
@@ -35,10 +36,14 @@ let server: RoomServer;
 let origin: string;
 beforeAll(async () => {
   vi.stubEnv('npm_config_cache', join(folder, 'cache'));
+  // Our own history would take seconds to clone, both for the room and from it.
+  const kata = new Folder(makeTemporaryFolder()).write({ 'package.json': '{}' });
+  kata.git('init');
+  kata.commit();
   server = await serveRoom({
     ...place,
     day: newDay(),
-    kata: kataFiles(),
+    kata: kataFiles(kata.root),
     folder: join(folder, 'collected'),
   });
   ({ origin } = new URL(server.room));

@@ -1,24 +1,23 @@
 // Input past a limit of docs/limits.md is refused with that limit, in a process that's killed if it takes much memory
 // or processor time. Each archive lies beside an ordinary hand-in, which has to be found all the same.
 import { spawnSync } from 'node:child_process';
-import { join } from 'node:path';
-import { pathToFileURL } from 'node:url';
 import { gzipSync } from 'node:zlib';
 import { describe, expect, test } from 'vitest';
 import { folderWith, saveSample, zip } from '../../../apps/grade/sample-files.ts';
 import { encodeLink } from '../../../apps/playground/link.ts';
-import { ROOT } from '../../../workspace/system/paths.js';
+import { ensureCompiled } from '../../../workspace/build/compiled.js';
 
 const CLOCK = '01-lamport-clock/lamport-clock.ts';
+const COMPILED = await ensureCompiled();
 const MAX_MB = 500;
 /** The aim is two seconds. This also covers loading the sources, and a machine that other tests keep busy. */
 const MAX_CPU_SECONDS = 8;
 
 /** Calls a function of the harness in a new process, and returns its result or its error as text. */
-function callUnderCap(file: string, call: string): string {
+function callUnderCap(url: string, call: string): string {
   const code = `
     import { openAsBlob, readFileSync } from 'node:fs';
-    import * as module from ${JSON.stringify(pathToFileURL(join(ROOT, 'harness', file)))};
+    import * as module from ${JSON.stringify(url)};
     const result = await module.${call}.catch((error) => error.message);
     console.log(JSON.stringify([process.resourceUsage().maxRSS / 1000, JSON.stringify(result)]));`;
   // Node has to be a child of the shell. In the shell's place, it would inherit the peak memory of this process.
@@ -67,7 +66,10 @@ describe.skipIf(process.platform === 'win32')('under a cap on memory and time', 
   ])('%s costs only that hand-in', async ([, make, reason]) => {
     const folder = folderWith({ 'eve.zip': await make(), [`ada/${CLOCK}`]: 'a' });
     const found = JSON.parse(
-      callUnderCap('apps/grade/hand-ins/checkouts.ts', `checkoutsIn(${JSON.stringify(folder)})`),
+      callUnderCap(
+        `${COMPILED}apps/grade/hand-ins/checkouts.js`,
+        `checkoutsIn(${JSON.stringify(folder)})`,
+      ),
     );
     expect(found.leftOut).toEqual([expect.stringContaining(reason)]);
     expect(found.checkouts).toContainEqual(
@@ -78,12 +80,13 @@ describe.skipIf(process.platform === 'win32')('under a cap on memory and time', 
   test('the page refuses a download of 1 GB', async () => {
     const path = JSON.stringify(saveSample('a.zip', await claiming(`exercises/${CLOCK}`, 1e9)));
     const call = `readBackup(new File([await openAsBlob(${path})], 'a.zip'), [])`;
-    expect(callUnderCap('apps/playground/browser/work/backup-file.ts', call)).toContain('100 MB');
+    const source = new URL('../../../apps/playground/browser/work/backup-file.ts', import.meta.url);
+    expect(callUnderCap(source.href, call)).toContain('100 MB');
   });
 
   test("a link of 50 MB is too large, and isn't called cut off", async () => {
     const link = await encodeLink({ tests: '', code: ' '.repeat(5e7) });
     const call = `decodeLink(readFileSync(${JSON.stringify(saveSample('link', link))}, 'utf8'))`;
-    expect(callUnderCap('apps/playground/link.ts', call)).toBe('"too large"');
+    expect(callUnderCap(`${COMPILED}apps/playground/link.js`, call)).toBe('"too large"');
   });
 });
