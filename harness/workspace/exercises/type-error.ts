@@ -1,5 +1,6 @@
 import { execFile } from 'node:child_process';
-import { writeFileSync } from 'node:fs';
+import { createHash } from 'node:crypto';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
 import { environment } from '../../base/invocation.js';
 import {
@@ -8,6 +9,8 @@ import {
   type TypeErrorIn,
 } from '../../teaching/attempt/type-errors.ts';
 import { remove } from '../../base/platform/files.js';
+import { cached, skipCache } from '../build/cached.ts';
+import { stampOf } from '../build/file-stamps.js';
 import { ROOT } from '../system/paths.js';
 import { makeTemporaryFolder } from '../system/temporary-folder.ts';
 import { visible } from '../terminal/visible.ts';
@@ -24,7 +27,7 @@ export async function typeErrorIn(attempt: string): Promise<TypeErrorIn | undefi
 
 /** All that tsc finds in an attempt. */
 export async function compilerErrorsIn(attempt: string): Promise<readonly CompilerError[]> {
-  const said = await compilerOn(resolve(attempt)).catch(() => '');
+  const said = await cachedCompilerOn(resolve(attempt)).catch(() => '');
   return [...said.matchAll(/^(.+)\((\d+),\d+\): error TS(\d+): (.*)$/gm)]
     .filter(([, file = '']) => basename(file) === basename(attempt))
     .map(([, , line, code, sentence = '']) => ({
@@ -45,15 +48,39 @@ export function attemptConfig(...attempts: readonly string[]): object {
   };
 }
 
+/** What tsc prints about an attempt. People often test the same text again, and tsc takes longer than a stored verdict. */
+async function cachedCompilerOn(attempt: string): Promise<string> {
+  const stamp = stampOf(attempt);
+  const code = readFileSync(attempt, 'utf8');
+  if (NAMES_OTHER_FILE.test(code)) return compilerOn(attempt);
+  const key = createHash('sha256').update(`${attempt}\n${code}`).digest('hex');
+  const compile = async (dependOn: (path: string) => void) => {
+    for (const config of CONFIGS) dependOn(config);
+    const said = await compilerOn(attempt);
+    // After a save in the meantime, tsc may have read another text.
+    if (stampOf(attempt) !== stamp) skipCache();
+    return said;
+  };
+  // Texts share 256 entries, so that the cache doesn't grow with every save.
+  return cached(`type-errors-${key.slice(0, 2)}`, compile, key);
+}
+
+/** @throws Error if the compiler can't run, or doesn't finish */
 async function compilerOn(attempt: string): Promise<string> {
   const folder = makeTemporaryFolder();
   writeFileSync(join(folder, 'tsconfig.json'), JSON.stringify(attemptConfig(attempt)));
-  const args = [join(ROOT, 'node_modules/typescript/bin/tsc'), '-p', folder, '--pretty', 'false'];
-  return new Promise<string>((done) => {
-    execFile(process.execPath, args, { env: environment(), timeout: TIMEOUT_MS }, (_, said) =>
-      done(said),
+  const tsc = join(ROOT, 'node_modules/typescript/bin/tsc');
+  // For so few files, further checkers would mostly repeat each other's work.
+  const args = [tsc, '-p', folder, '--pretty', 'false', '--checkers', '1'];
+  return new Promise<string>((done, fail) => {
+    execFile(process.execPath, args, { env: environment(), timeout: TIMEOUT_MS }, (error, said) =>
+      // Type errors also give an exit code.
+      error && (error.signal || said === '') ? fail(error) : done(said),
     );
   }).finally(() => remove(folder));
 }
 
+/** An import of anything but the harness. The cache wouldn't notice a change to that file. */
+const NAMES_OTHER_FILE = /\b(from|import|require)[\s(]*['"](?!#harness['"])|<reference/;
+const CONFIGS = [join(ROOT, 'tsconfig.json'), join(ROOT, 'exercises', 'tsconfig.json')];
 const TIMEOUT_MS = 10_000;
