@@ -4,6 +4,7 @@ import { findExercise } from '../../../workspace/exercises/catalog.ts';
 import { remove } from '../../../base/platform/files.js';
 import { withStore } from '../../checks/carried-store.ts';
 import { commitFiles, copyCheckout } from '../copied-checkout.ts';
+import { checkingOnly } from './fewer-guarantees.ts';
 
 const kata = copyCheckout({ git: true });
 const ELECTION = 'exercises/06-raft-leader-election/raft-leader-election.ts';
@@ -16,6 +17,15 @@ const election = kata
   .replaceAll(/(?<=private |this\.)votes\b/g, 'backers');
 // As in a hand-out.
 remove(`${kata.root}/solutions`);
+// A few guarantees are enough for the command's decisions. Carried code meets all of them in
+// ../../checks/carry.mutation.test.ts.
+for (const [file, ...ids] of [
+  [ELECTION, 'campaign', 'first-come-first-served', 'majority-wins'],
+  [LOG, 'heartbeats', 'takes-writes', 'one-log'],
+] as const) {
+  const tests = file.replace(/ts$/, 'test.ts');
+  kata.write(tests, checkingOnly(ids, kata.read(tests)));
+}
 
 afterAll(() => kata.remove());
 
@@ -44,7 +54,9 @@ test('one Raft grows from 06 to all ten levels of 22', async () => {
   kata.write(STORE, withStore(justCarried, 'WithSessions'));
   expect((await kata.told('test', '22')).said).toMatch(/ 90 of 100 points.* get, flushes [1-9]/);
   kata.write(STORE, withStore(justCarried, 'WithSnapshots'));
-  expect((await kata.told('test', '22')).said).toMatch(/100 of 100 points.* get, flushes 0 /);
+  // carry.mutation.test.ts gives this store all its runs.
+  const { said } = await kata.told('test', '22', '--runs', '1');
+  expect(said).toMatch(/100 of 100 points.* get, flushes 0 /);
 
   await kata.told('restore', '22', '001');
   expect(kata.read(STORE)).toBe(firstIdea);

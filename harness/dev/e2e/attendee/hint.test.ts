@@ -83,6 +83,8 @@ test('the last hint offers the step of each suspect, and its command shows no ot
   );
   const ids = [...hintsOf(findExercise('06')).keys()];
   writeFileSync(memory, ids.map((id) => `06-raft-leader-election ${id} 3\n`).join(''));
+  // After a test of one guarantee, a hint needn't judge the others.
+  await told('test', '06', 'stale-grant', '--json');
   const hint = (await told('hint', '06')).said;
   expect(hint).toContain('onElectionTimeout npm run diff 06 -- --step 3');
   expect(hint).toContain('handleRequestVoteReply npm run diff 06 -- --step 7');
@@ -104,7 +106,7 @@ test('the hints are about the mistake, also if another guarantee shows it first'
     .read('solutions', log)
     .replace('Math.min(leaderCommit, matchIndex)', 'leaderCommit');
   checkout.write(`exercises/${log}`, code);
-  expect((await told('test', '11')).said).toMatch(
+  expect((await told('test', '11', 'late-messages')).said).toMatch(
     /✗ late-messages A message.* set commitIndex to \d/,
   );
   expect((await told('hint', '11')).said).toMatch(/^ committed Nudge/);

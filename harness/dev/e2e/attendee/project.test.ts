@@ -2,12 +2,18 @@ import { renameSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, onTestFinished, test } from 'vitest';
 import { copyCheckout } from '../copied-checkout.ts';
+import { checkingOnly } from './fewer-guarantees.ts';
 
 const checkout = copyCheckout({ git: true });
 const STORE = 'exercises/22-key-value-store/key-value-store.ts';
 const stub = checkout.read(STORE);
 
 afterAll(() => checkout.remove());
+
+/** A scorecard comes from the last level, so the test only waits for that one. */
+function checkOnlyLevel(id: string, tests: string): void {
+  checkout.writeForTest(tests, checkingOnly([id], checkout.read(tests)));
+}
 
 test('diff shows no code of ours, unless it is asked for the lines', async () => {
   expect((await checkout.told('diff', '22')).said).toMatch(
@@ -28,6 +34,7 @@ test('diff names the level that fails, and why', async () => {
 });
 
 test('a store that only lacks snapshots has a scorecard beside its failure', async () => {
+  checkOnlyLevel('bounded', STORE.replace(/ts$/, 'test.ts'));
   const solution = checkout.read(STORE.replace('exercises', 'solutions'));
   checkout.write(STORE, solution.replace('SNAPSHOT_EVERY = 12', 'SNAPSHOT_EVERY = Infinity'));
   const { said } = await checkout.told('test', '22', '--runs', '1');
@@ -42,6 +49,7 @@ test('catch-up only fills in the project that it is asked for', async () => {
 });
 
 test('without the solutions, a green project still stands beside our designs', async () => {
+  checkOnlyLevel('one-minute', 'exercises/23-gossip/gossip.test.ts');
   const solutions = join(checkout.root, 'solutions');
   checkout.write('exercises/23-gossip/gossip.ts', checkout.read('solutions/23-gossip/gossip.ts'));
   renameSync(solutions, `${solutions} aside`);

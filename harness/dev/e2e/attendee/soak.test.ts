@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { command, spawnCommand } from '../command.ts';
-import { longSoakOf, recheckFailure } from '../../../cli/soaking.ts';
-import { findExercise } from '../../../workspace/exercises/catalog.ts';
+import { longSoakOf, recheckFailure, soakRounds } from '../../../cli/soaking.ts';
+import { findExercise, SOLUTIONS } from '../../../workspace/exercises/catalog.ts';
 import { failureIn } from '../../../workspace/progress/last-failure.ts';
 import { run } from '../../../workspace/runner/run.ts';
 import { editSolution } from '../clock-attempts.ts';
@@ -12,12 +12,14 @@ function seedsOf(stdout: string): readonly string[] {
 
 describe('npm run soak', () => {
   test('runs one round after another, each with its own seed, and repeats them from the same seed', async () => {
-    const args = ['soak', '01', '--from', 'solutions', '--seed', '5', '--runs'];
-    const { exitCode, stdout } = await command([...args, '2000']);
-    const seeds = seedsOf(stdout);
+    const exercise = findExercise('01');
+    expect(longSoakOf(exercise, 5, 2_000)).toEqual({ seed: 5, rounds: 2, runs: 1_000 });
+    const rounds = soakRounds(exercise, { seed: 5, rounds: 2, runs: 1 }, { from: SOLUTIONS });
+    const seeds = await Array.fromAsync(rounds, ({ seed }) => String(seed));
     expect(new Set(seeds).size).toBe(2);
-    expect(exitCode).toBe(0);
-    expect(seedsOf((await command([...args, '1'])).stdout)).toEqual(seeds.slice(0, 1));
+    const args = ['soak', '01', '--from', 'solutions', '--seed', '5', '--runs', '1'];
+    const { exitCode, stdout } = await command(args);
+    expect([seedsOf(stdout), exitCode]).toEqual([seeds.slice(0, 1), 0]);
   });
 
   test('leaves out only model checking, because examples draw from the seed, too', () => {
