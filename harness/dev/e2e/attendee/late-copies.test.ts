@@ -2,6 +2,7 @@ import { join } from 'node:path';
 import { afterAll, expect, onTestFinished, test } from 'vitest';
 import { remove } from '../../../base/platform/files.js';
 import { findExercise } from '../../../workspace/exercises/catalog.ts';
+import { parseReport } from '../clock-attempts.ts';
 import { copyCheckout } from '../copied-checkout.ts';
 
 // Does what the lesson of exercise 12 says in its optional part, with the code that it shows there.
@@ -9,6 +10,7 @@ import { copyCheckout } from '../copied-checkout.ts';
 const kata = copyCheckout();
 afterAll(() => kata.remove());
 const { id, folder, file } = findExercise('12');
+const givenTests = `${folder}/${file.replace(/ts$/, 'test.ts')}`;
 const solution = kata.read('solutions', id, file);
 const [, command = '', ownTest = '', signature = ''] =
   /## The copy that comes too late.*?`npm (.*?)`.*?```ts\n(.*?)```.*?```ts\n(.*?)```/s.exec(
@@ -38,8 +40,35 @@ test('the optional part only runs for those who ask for it', async () => {
   expect(exitCode).toBe(0);
 });
 
+test("the lesson's command shows that a bank that refuses nothing fails", async () => {
+  kata.write(`${folder}/${file}`, solution);
+  addOwnTest();
+  const { said, exitCode } = await kata.told(...command.split(' '));
+  expect(said).toContain("twice for alice's request 1");
+  expect(exitCode).toBe(1);
+});
+
+test('a bank that also forgets by the first try passes, and keeps its points', async () => {
+  kata.write(`${folder}/${file}`, repaired(IS_OLD, 'firstTry'));
+  addOwnTest();
+  const { said, exitCode } = await kata.told('test', '12');
+  expect(said).toContain('✓ never-twice');
+  expect(said).toContain('100 of 100 points');
+  expect(exitCode).toBe(0);
+});
+
+// The other banks find the lesson's code in the given test file, where it runs without vitest.
+
+test('so does one that refuses a first try from the future', async () => {
+  kata.write(`${folder}/${file}`, repaired(`${IS_OLD} || firstTry > at`));
+  kata.writeForTest(givenTests, kata.read(givenTests) + ownTest);
+  const { said, exitCode } = await kata.told('test', '12');
+  expect(said).toContain('✓ never-twice');
+  expect(said).toContain('100 of 100 points');
+  expect(exitCode).toBe(0);
+});
+
 test.for([
-  ['refuses nothing', solution, "twice for alice's request 1"],
   ['refuses an old first try', repaired(IS_OLD), "bob's clock is 2000 ms fast"],
   [
     'allows a clock to be a second fast',
@@ -59,20 +88,8 @@ test.for([
   ],
 ] as const)('a bank that %s fails', async ([, code, sentence]) => {
   kata.write(`${folder}/${file}`, code);
-  addOwnTest();
-  const { said, exitCode } = await kata.told(...command.split(' '));
-  expect(said).toContain(sentence);
+  kata.writeForTest(givenTests, ownTest);
+  const { exitCode, report } = parseReport(await kata.told('test', '12', '--json'));
+  expect(report.exercises[0]?.guarantees[0]?.story.replaceAll(/\s+/g, ' ')).toContain(sentence);
   expect(exitCode).toBe(1);
-});
-
-test.for([
-  ['forgets by the first try', repaired(IS_OLD, 'firstTry')],
-  ['refuses a first try from the future', repaired(`${IS_OLD} || firstTry > at`)],
-] as const)('a bank that also %s passes, and keeps its points', async ([, code]) => {
-  kata.write(`${folder}/${file}`, code);
-  addOwnTest();
-  const { said, exitCode } = await kata.told('test', '12');
-  expect(said).toContain('✓ never-twice');
-  expect(said).toContain('100 of 100 points');
-  expect(exitCode).toBe(0);
 });

@@ -1,4 +1,4 @@
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { remove } from '../../../base/platform/files.js';
 import { type Exercise, findExercise } from '../../../workspace/exercises/catalog.ts';
@@ -47,8 +47,14 @@ test.each([
       /# Write your own scenario.*?`npm (.*?)`.*?```ts\n(.*?)```/s.exec(
         kata.read(exercise.folder, 'README.md'),
       ) ?? [];
+    // In the given test file, it runs without vitest.
+    const givenTests = `${exercise.folder}/${basename(exercise.test)}`;
+    const given = kata.read(givenTests);
     save(exercise, code);
-    expect(await kata.told(...command.split(' '))).toMatchObject({ exitCode: 0 });
+    kata.write(givenTests, code);
+    const passed = await kata.told(...command.split(' '));
+    kata.write(givenTests, given);
+    expect(passed).toMatchObject({ exitCode: 0 });
     save(exercise, code, from, to);
     const { said, exitCode } = await kata.told(...command.split(' '));
     expect(said).toMatch(story);

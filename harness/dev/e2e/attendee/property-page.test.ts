@@ -10,13 +10,12 @@ afterAll(() => kata.remove());
 const [, code = '', command = ''] =
   /```ts\n(.*?)```.*?```sh\nnpm (.*?)\n/s.exec(kata.read('docs/property-test.md')) ?? [];
 
-function tested(text: string) {
-  kata.write('exercises/02-quorum-reads/mine.test.ts', text);
-  return kata.told(...command.split(' '), '--from', 'solutions');
-}
+const MINE = 'exercises/02-quorum-reads/mine.test.ts';
+const tested = () => kata.told(...command.split(' '), '--from', 'solutions');
 
 test('it finds a new-old inversion in a green answer, and shows the sentence and the whole run', async () => {
-  const { said, exitCode } = await tested(code);
+  kata.write(MINE, code);
+  const { said, exitCode } = await tested();
   expect(said).toMatch(
     /bob read 'new', and then null.*Counterexample.*writes x.*gets 'new'.*×.*gets null/,
   );
@@ -26,7 +25,7 @@ test('it finds a new-old inversion in a green answer, and shows the sentence and
 });
 
 test.skipIf(!hasTmux())("a window of 100 by 30 doesn't fold Alice's write away", async () => {
-  kata.write('exercises/02-quorum-reads/mine.test.ts', code);
+  kata.write(MINE, code);
   const window = terminal(`npm ${command} -- --from solutions`, {
     columns: 100,
     rows: 30,
@@ -40,5 +39,9 @@ test.each([
   ['R: 2', 'R: 3'],
   ["['lose']", '[]'],
 ])('it passes if %s becomes %s', async (from, to) => {
-  expect((await tested(code.replace(from, to))).exitCode).toBe(0);
+  // In the given test file, it runs without vitest.
+  kata.writeForTest('exercises/02-quorum-reads/quorum-reads.test.ts', code.replace(from, to));
+  const { said, exitCode } = await tested();
+  expect(said).toContain('✓ never-goes-back');
+  expect(exitCode).toBe(0);
 });
