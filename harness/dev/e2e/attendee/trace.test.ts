@@ -15,6 +15,8 @@ import { ifSkipped, lacksChromium, shareChromium } from '../pages/chromium.ts';
 import { bundleScript } from '../../../workspace/build/page-script.ts';
 import { pageStyle } from '../../../workspace/build/page-style.ts';
 import { findExercise } from '../../../workspace/exercises/catalog.ts';
+import { findMistake } from '../../../workspace/exercises/known-mistakes.ts';
+import { withMistake } from '../../../workspace/runner/run-mistake.ts';
 import { findBarriersInEachView } from '../pages/each-view.ts';
 import { watchPage } from '../pages/watched-page.ts';
 import { makeTemporaryFolder } from '../../../workspace/system/temporary-folder.ts';
@@ -123,13 +125,18 @@ describe('npm run trace', () => {
   test.each([
     [
       'what a green exercise achieved',
-      '19',
+      '19 --only recovers',
       'recovers',
       /outage lasts \d+ s.*over after 61 s.*<svg /s,
     ],
-    ['a passing run too long for a diagram', '23', 'one-minute', /<svg .*servers know.*>s20</s],
-  ])('draws a chart of %s', async (_, number, id, chart) => {
-    const { stdout } = await checkout.told('trace', number, '--only', id, '--from', 'solutions');
+    [
+      'a passing run too long for a diagram',
+      '23 --runs 1',
+      'one-minute',
+      /<svg .*servers know.*>s20</s,
+    ],
+  ])('draws a chart of %s', async (_, args, id, chart) => {
+    const { stdout } = await checkout.told('trace', ...args.split(' '), '--from', 'solutions');
     expect(stdout).toContain(`trace.html: a chart of ${id}, holds`);
     expect(readFileSync(page, 'utf8')).toMatch(chart);
   });
@@ -202,9 +209,7 @@ describe('the page', () => {
     });
 
     test('at any size, no words of a real failure overlap or are cut off', async () => {
-      await checkout.told('mistake', '11', 'commits more than it has checked');
-      await checkout.told('trace', '11', '--from', '.kata/mistake', '--only', 'committed');
-      const page = await browser.newPage();
+      const page = await openFailureOfTheLog();
       for (const [width, height] of [
         [1280, 720],
         [1024, 768],
@@ -212,7 +217,7 @@ describe('the page', () => {
         [640, 360],
       ] as const) {
         await page.setViewportSize({ width, height });
-        await page.goto(pathToFileURL(join(checkout.root, '.kata/trace.html')).href);
+        await page.reload();
         const boxes = await page.evaluate<
           readonly Record<'left' | 'right' | 'top' | 'bottom', number>[]
         >(
@@ -231,12 +236,10 @@ describe('the page', () => {
           [[], []],
         );
       }
-      await page.close();
     });
 
     test('a failure is accessible, as a summary and as a whole run with its folds open', async () => {
-      await checkout.told('mistake', '11', 'commits more than it has checked');
-      const page = await openTrace('11', '--from', '.kata/mistake', '--only', 'committed');
+      const page = await openFailureOfTheLog();
       expect(await findBarriersInEachView(page)).toEqual([]);
       await page.keyboard.press('w');
       for (const fold of await page.locator('#extras summary').all()) await fold.click();
@@ -244,15 +247,17 @@ describe('the page', () => {
     });
 
     test('a failure that is told in turns is accessible', async () => {
-      await checkout.told('mistake', '22', 'does not save its vote');
-      const page = await openTrace('22', '--from', '.kata/mistake', '--only', 'any-order');
+      const store = '22-key-value-store/key-value-store.ts';
+      const solution = checkout.read('solutions', store);
+      checkout.write(`exercises/${store}`, solution.replace('all[all.length >> 1]', 'all.at(-1)'));
+      const page = await openTrace('22', '--only', 'replicates');
       expect(await page.locator('.turn:visible').count()).toBe(1);
       expect(await findBarriersInEachView(page)).toEqual([]);
     });
 
     test.each([
       ['chart', '19 --only recovers', '.load-chart'],
-      ['scorecard', '23', '.scorecard'],
+      ['scorecard', '23 --runs 1', '.scorecard'],
     ])('a %s is accessible', async (_, args, selector) => {
       const page = await openTrace(...args.split(' '), '--from', 'solutions');
       expect(await page.locator(`${selector}:visible`).count()).toBe(1);
@@ -397,6 +402,14 @@ async function openTrace(...args: readonly string[]): Promise<Page> {
   onTestFinished(() => page.close());
   await page.goto(pathToFileURL(join(checkout.root, '.kata/trace.html')).href);
   return page;
+}
+
+/** Opens the page of a known mistake in exercise 11. */
+async function openFailureOfTheLog(): Promise<Page> {
+  const log = findExercise('11');
+  const mistake = await findMistake(log, 'commits more than it has checked');
+  checkout.write(join(log.folder, log.file), withMistake(log, mistake));
+  return openTrace('11', '--only', 'committed');
 }
 
 /** Opens a page, and tells what a piece of script finds in it. */
