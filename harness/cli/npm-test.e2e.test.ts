@@ -2,19 +2,19 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { askedExercise } from '../workspace/progress/asked-exercise.ts';
 import { exercises } from '../workspace/exercises/catalog.ts';
-import { spawnCommand } from '../dev/e2e/command.ts';
+import { command, spawnCommand } from '../dev/e2e/command.ts';
 import { ROOT } from '../workspace/system/paths.js';
 import { copy } from '../base/platform/files.js';
 import { clock, editSolution, folder, parseReport } from '../dev/e2e/clock-attempts.ts';
 
-const json = (args: readonly string[]) => parseReport(spawnCommand([...args, '--json']));
+const json = async (args: readonly string[]) => parseReport(await command([...args, '--json']));
 
 describe('npm test', () => {
-  test('gives the solutions in a whole checkout full points, and exits with 0', () => {
+  test('gives the solutions in a whole checkout full points, and exits with 0', async () => {
     const checkout = join(folder, 'their checkout');
     for (const { id } of exercises().slice(0, 2))
       copy(join(ROOT, 'solutions', id), join(checkout, 'exercises', id));
-    const { exitCode, report } = json(['test', '--from', checkout]);
+    const { exitCode, report } = await json(['test', '--from', checkout]);
     expect(exitCode).toBe(0);
     expect(report.exercises).toHaveLength(2);
     for (const { verdict, points, of } of report.exercises) {
@@ -31,23 +31,22 @@ describe('npm test', () => {
     expect(stdout).toMatch(/Next: .*npm test 01\n Hint: npm run hint 01\n/);
   });
 
-  test('finds an exercise by its number, its name or the current folder, and a guarantee by --only', () => {
+  test('finds an exercise by its number, its name or the current folder, and a guarantee by --only', async () => {
     for (const query of ['1', 'lamport', 'exercises/01-lamport-clock/'])
       expect(askedExercise(query).id).toBe(clock);
     const standing = join(ROOT, 'exercises', clock);
-    const { stdout } = spawnCommand(['test', '--json', '--only', 'own-events'], { standing });
+    const { stdout } = await command(['test', '--json', '--only', 'own-events'], { standing });
     expect(JSON.parse(stdout).exercises).toMatchObject([
       { id: clock, guarantees: [{ id: 'own-events' }] },
     ]);
   });
 
-  test('uses --runs and --seed: another seed tells another story', () => {
+  test('uses --runs and --seed: another seed tells another story', async () => {
     const from = editSolution('off by one', 'remote.time) + 1', 'remote.time)');
     const only = ['test', '01', '--from', from, '--only', 'clock-condition'];
-    const [seven, eight] = ['7', '8'].map((seed) => {
-      const { report } = json([...only, '--seed', seed, '--runs', '50']);
-      return report.exercises[0]?.guarantees[0]?.story;
-    });
-    expect(seven).not.toBe(eight);
+    const storyOf = async (seed: string) =>
+      (await json([...only, '--seed', seed, '--runs', '50'])).report.exercises[0]?.guarantees[0]
+        ?.story;
+    expect(await storyOf('7')).not.toBe(await storyOf('8'));
   });
 });

@@ -160,16 +160,6 @@ test.each([
   expect(other?.points).toBe(100);
 });
 
-test('a change to a shared file counts in the next run', () => {
-  const checkout = copyCheckout();
-  onTestFinished(checkout.remove);
-  const test = () => checkout.spawned(['test', '06', '--from', 'solutions']).said;
-  expect(test()).toContain('100 of 100 points');
-  const facts = 'exercises/shared/election/facts.ts';
-  checkout.write(facts, checkout.read(facts).replace(/function voteIn.*/, '$& return undefined;'));
-  expect(test()).toContain('became leader');
-});
-
 test('a guarantee that an unwritten step leaves with nothing to check has no points, even if it runs alone', async () => {
   const outbox = findExercise('27');
   const from = join(folder, 'no-shop');

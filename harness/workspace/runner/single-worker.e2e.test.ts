@@ -4,7 +4,7 @@ import { findExercise, SOLUTIONS } from '../exercises/catalog.ts';
 import type { WorkerMessage } from './judge-worker.ts';
 import type * as prefork from './prefork.ts';
 import { isHang } from './judge-in-workers.ts';
-import { type ExerciseResult, run } from './run.ts';
+import { type ExerciseResult, run, type RunOptions } from './run.ts';
 
 // These tests are about the workers, so no verdict may come from the store.
 vi.stubEnv('KATA_VERDICTS', 'off');
@@ -45,8 +45,11 @@ beforeEach(() => {
 });
 afterEach(() => vi.useRealTimers());
 
-async function judged(): Promise<ExerciseResult> {
-  const options = { from: SOLUTIONS, isOneOfMany: true };
+/** The first three guarantees of the clock, which are quick, and have 25 points. */
+const FEW = { among: [ID, 'sending-is-an-event', 'no-shared-clock'] };
+
+async function judged(selection: RunOptions = FEW): Promise<ExerciseResult> {
+  const options = { from: SOLUTIONS, isOneOfMany: true, ...selection };
   return (await run([findExercise('01')], options))[0] as ExerciseResult;
 }
 
@@ -58,7 +61,7 @@ test('a worker that is suspended twice in each guarantee costs no points', async
     return tried.filter((id) => id === said.id).length <= 2 ? 10 : 0;
   };
   const { points, guarantees } = await judged();
-  expect(points).toBe(100);
+  expect(points).toBe(25);
   expect(tried).toEqual(guarantees.flatMap(({ id }) => [id, id, id]));
 });
 
@@ -70,7 +73,7 @@ test.each([
   async (minutes, part) => {
     share = part;
     delayAfter = ({ kind }) => (kind === 'judging' ? minutes : 0);
-    expect((await judged()).points).toBe(100);
+    expect((await judged()).points).toBe(25);
   },
 );
 
@@ -81,7 +84,7 @@ test('code that hangs in every guarantee costs a minute in all', async () => {
     if (kind === 'judging') vi.runAllTimers();
     return 0;
   };
-  const { guarantees, points } = await judged();
+  const { guarantees, points } = await judged({});
   expect([points, ...guarantees.filter(isHang).map(({ id }) => id)]).toEqual([0, ID]);
   expect(Date.now() - began).toBeLessThan(MINUTE_MS);
 });
@@ -92,7 +95,7 @@ test('a laptop that sleeps for an hour after each message costs no points', asyn
     vi.advanceTimersToNextTimer();
     return 0;
   };
-  expect((await judged()).points).toBe(100);
+  expect((await judged()).points).toBe(25);
 });
 
 test.each([

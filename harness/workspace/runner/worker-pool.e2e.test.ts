@@ -20,13 +20,23 @@ async function judged(code: string, options: RunOptions) {
   return { outcomes, printed: result?.printed };
 }
 
+const aloneByCode = new Map<string, ReturnType<typeof judged>>();
+
+/** What a single worker says. Each code is only judged once. */
+function judgedAlone(code: string, options: RunOptions = {}) {
+  if (!aloneByCode.has(code))
+    aloneByCode.set(code, judged(code, { ...options, isOneOfMany: true }));
+  return aloneByCode.get(code);
+}
+
 test.each([
-  ['right code', solutionOf(quorum)],
-  ['wrong code', WRONG],
-  ['code that prints', `console.log('hello');\n${WRONG}`],
-])('three processes say the same about %s as one', async (_, code) => {
+  ['right code', solutionOf(quorum), {}],
+  ['wrong code', WRONG, {}],
+  // It prints while it loads, so two guarantees show as much as all.
+  ['code that prints', `console.log('hello');\n${WRONG}`, { among: ['majority', 'true-outcome'] }],
+])('three processes say the same about %s as one', async (_, code, selection) => {
   vi.stubEnv('KATA_PROCESSES', '3');
-  expect(await judged(code, {})).toEqual(await judged(code, { isOneOfMany: true }));
+  expect(await judged(code, selection)).toEqual(await judgedAlone(code, selection));
 });
 
 test.each(['1', '3'])(
@@ -34,7 +44,7 @@ test.each(['1', '3'])(
   async (size) => {
     vi.stubEnv('KATA_PROCESSES', size);
     const onFirstFailure = vi.fn<() => Promise<void>>(async () => {});
-    expect(await judged(WRONG, { onFirstFailure })).toEqual(await judged(WRONG, {}));
+    expect(await judged(WRONG, { onFirstFailure })).toEqual(await judgedAlone(WRONG));
     expect(onFirstFailure).toHaveBeenCalledOnce();
   },
 );
