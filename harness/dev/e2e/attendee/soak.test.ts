@@ -15,7 +15,8 @@ describe('npm run soak', () => {
     const exercise = findExercise('01');
     expect(longSoakOf(exercise, 5, 2_000)).toEqual({ seed: 5, rounds: 2, runs: 1_000 });
     const rounds = soakRounds(exercise, { seed: 5, rounds: 2, runs: 1 }, { from: SOLUTIONS });
-    const seeds = await Array.fromAsync(rounds, ({ seed }) => String(seed));
+    const seeds: string[] = [];
+    for await (const { seed } of rounds) seeds.push(String(seed));
     expect(new Set(seeds).size).toBe(2);
     const args = ['soak', '01', '--from', 'solutions', '--seed', '5', '--runs', '1'];
     const { exitCode, stdout } = await command(args);
