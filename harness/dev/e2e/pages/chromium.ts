@@ -1,9 +1,16 @@
 // Starts the machine's Chromium through Playwright, for the tests that need a browser. Without one, they're skipped.
+import { existsSync } from 'node:fs';
 import { type Browser, chromium } from 'playwright-core';
 import { afterAll, beforeAll } from 'vitest';
 import { findChromium } from '../../../workspace/system/find-chromium.ts';
 
-const executablePath = findChromium();
+/**
+ * Debian's package chromium-headless-shell is the same engine without a window's tabs and menus, which Chromium keeps up
+ * to date even if it's headless. That makes a test about a seventh cheaper.
+ */
+const HEADLESS_SHELL = '/usr/bin/chromium-headless-shell';
+const prefersShell = !process.env['KATA_CHROMIUM'] && existsSync(HEADLESS_SHELL);
+const executablePath = prefersShell ? HEADLESS_SHELL : findChromium();
 export const lacksChromium = executablePath === undefined;
 /** A suffix for a test's title, which says why it's skipped. */
 export const ifSkipped = lacksChromium ? ' (skipped: no Chromium on this machine)' : '';
