@@ -7,13 +7,17 @@ import type { Frame, Page } from 'playwright-core';
  */
 export async function findBarriers(page: Page | Frame): Promise<readonly string[]> {
   // A script element would be refused by the page's content security policy.
-  if (!(await page.evaluate("'axe' in window"))) await page.evaluate(axe.source);
+  if (!(await page.evaluate("'axe' in window")))
+    await page.evaluate(`${axe.source}; ${SKIP_MILD_RULES}`);
   const violations = await page.evaluate<axe.Result[]>(
     "axe.run({ iframes: false, resultTypes: ['violations'] }).then((it) => it.violations)",
   );
-  return violations
-    .filter(
-      ({ id, impact }) => impact === 'serious' || impact === 'critical' || id === 'heading-order',
-    )
-    .flatMap(({ id, nodes }) => nodes.map(({ html }) => `${id}: ${html}`));
+  return violations.flatMap(({ id, nodes }) => nodes.map(({ html }) => `${id}: ${html}`));
 }
+
+/** The rules whose findings don't count would take over a third of the time. Only `_audit` knows a rule's impact. */
+const SKIP_MILD_RULES = `axe.configure({
+  rules: axe._audit.rules
+    .filter(({ id, impact }) => ['minor', 'moderate'].includes(impact) && id !== 'heading-order')
+    .map(({ id }) => ({ id, enabled: false })),
+})`;
