@@ -20,6 +20,7 @@ test.each([
   ['', 'home'],
   ['#outages', 'home'],
   ['#docs/process.md', 'guide'],
+  ['#exercises/PROCESS.md', 'guide'],
   ['#06', '06-raft learn'],
   ['#06-raft/why', '06-raft why'],
   ['#06/build/2', '06-raft build 2'],

@@ -5,12 +5,12 @@ import { pathToFileURL } from 'node:url';
 import type { BrowserContextOptions, Locator, Page } from 'playwright-core';
 import { beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { findBarriers } from '../../../dev/e2e/pages/accessibility.ts';
+import { buildExercisePage } from '../../../dev/e2e/pages/built-playground.ts';
 import { ifSkipped, lacksChromium, shareChromium } from '../../../dev/e2e/pages/chromium.ts';
 import { watchPage } from '../../../dev/e2e/pages/watched-page.ts';
 import { findExercise } from '../../../workspace/exercises/catalog.ts';
 import { save } from '../../../workspace/system/save.ts';
 import { makeTemporaryFolder } from '../../../workspace/system/temporary-folder.ts';
-import { buildPageOf } from '../playground-build.ts';
 import { sampleOf } from '../../../dev/checks/sample.ts';
 
 /** The beginnings of the moves that break Raft's first rule, "Vote only once". */
@@ -20,13 +20,11 @@ const MAX_TABS = 80;
 
 describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
   const folder = makeTemporaryFolder();
-  const file = join(folder, 'page.html');
   const browser = shareChromium();
   let page: Page;
+  let file: string;
   beforeAll(async () => {
-    await buildPageOf(findExercise('06'), '', join(folder, 'built', 'page.html'));
-    // The copy has no language service beside it, which would take seconds to start.
-    save(file, readFileSync(join(folder, 'built', 'page.html')));
+    file = await buildExercisePage(findExercise('06'));
   });
 
   async function newPage(options?: BrowserContextOptions): Promise<void> {
@@ -43,7 +41,9 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
     page.locator('h1:focus', { hasText: heading }).waitFor();
 
   async function pressByKeyboard(control: Locator, key = 'Tab'): Promise<void> {
-    for (let tabs = 0; !(await control.evaluate((node) => node.matches(':focus'))); tabs++) {
+    // A locator would search the whole page again after each key.
+    const found = (await control.elementHandle())!;
+    for (let tabs = 0; !(await found.evaluate((node) => node.matches(':focus'))); tabs++) {
       expect(tabs, `${String(control)} can be reached`).toBeLessThan(MAX_TABS);
       await page.keyboard.press(key);
     }
@@ -158,8 +158,7 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
   });
 
   test('a good run that is no tour plays in a frame inside the lesson', async () => {
-    const other = join(folder, 'built', 'no-tour.html');
-    await buildPageOf({ ...findExercise('05'), watch: 'one-proposer' }, '#05', other);
+    const other = await buildExercisePage({ ...findExercise('05'), watch: 'one-proposer' }, '#05');
     await newPage();
     const { problems } = watchPage(page);
     await visit('', other);

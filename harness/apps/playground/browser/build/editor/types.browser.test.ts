@@ -1,159 +1,188 @@
 // The editor with its language service, and without it.
-import { copyFileSync, readdirSync, writeFileSync } from 'node:fs';
+import { readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { pathToFileURL } from 'node:url';
-import { gzipSync } from 'node:zlib';
-import type { Page } from 'playwright-core';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { describe, expect, onTestFinished, test } from 'vitest';
+import { sampleOf } from '../../../../../dev/checks/sample.ts';
+import {
+  buildExercisePage,
+  replaceLanguageService,
+} from '../../../../../dev/e2e/pages/built-playground.ts';
 import { ifSkipped, lacksChromium, shareChromium } from '../../../../../dev/e2e/pages/chromium.ts';
-import { watchPage, type Watched } from '../../../../../dev/e2e/pages/watched-page.ts';
+import { openTab, sharePlayground } from '../../../../../dev/e2e/pages/playground-tab.ts';
 import { findExercise } from '../../../../../workspace/exercises/catalog.ts';
 import { makeTemporaryFolder } from '../../../../../workspace/system/temporary-folder.ts';
 import { buildPageOf } from '../../../playground-build.ts';
-import { sampleOf } from '../../../../../dev/checks/sample.ts';
+import { questions } from '../../questions.ts';
 
-describe.skipIf(lacksChromium)(`types in Chromium${ifSkipped}`, () => {
-  const file = join(makeTemporaryFolder(), 'page.html');
-  const browser = shareChromium();
-  let page: Page;
-  beforeAll(async () => {
-    await buildPageOf(findExercise('06'), '#06/build', file);
-    page = await browser.newPage({ reducedMotion: 'reduce' });
-  });
+const PHONE = { width: 390, height: 750 };
+const browser = shareChromium();
 
-  async function load(path: string, tab = page): Promise<void> {
-    await tab.goto(pathToFileURL(path).href);
-    await tab.locator('#task').waitFor();
+describe.skipIf(lacksChromium)(`with the language service${ifSkipped}`, () => {
+  const tab = sharePlayground(browser, { checksTypes: true });
+
+  async function press(...keys: readonly string[]): Promise<void> {
+    for (const key of keys) await tab.page.keyboard.press(key);
   }
 
-  /** Opens the blank class, whose first `todo` is selected. */
-  async function begin(tab = page): Promise<void> {
-    if (await tab.isVisible('#code-tab')) await tab.click('#code-tab');
-    await tab.locator('#menu summary').click();
-    await tab.getByRole('button', { name: 'Blank class' }).click();
+  /** Opens the blank class of 06, whose first `todo` is selected. */
+  async function beginBlank(): Promise<void> {
+    await tab.open('06');
+    if (await tab.page.isVisible('#code-tab')) await tab.showPane('Code');
+    await tab.fromMenu('Blank class');
+    await tab.locator('#blank[hidden]').waitFor({ state: 'attached' });
     await tab.locator('.cm-content').focus();
   }
 
   /** Waits for a tooltip, which has to fit the window's width. */
-  async function tooltip(hasText: string, tab = page): Promise<void> {
-    const shown = tab.locator('.cm-tooltip', { hasText }).first();
-    await tab.waitForFunction(
+  async function tooltip(hasText: string): Promise<void> {
+    await tab.page.waitForFunction(
       (node) => {
         const box = node?.getBoundingClientRect();
         return box && box.left >= 0 && box.right <= innerWidth;
       },
-      await shown.elementHandle(),
+      await tab.locator('.cm-tooltip', hasText).first().elementHandle(),
     );
   }
 
-  async function accept(keys: string, name: string): Promise<void> {
-    await page.keyboard.type(keys);
-    await page
+  /** Types until a completion is offered, and then presses a key. */
+  async function offers(keys: string, name: string | RegExp, key = 'Tab'): Promise<void> {
+    await tab.page.keyboard.type(keys);
+    await tab
       .locator('.cm-tooltip-autocomplete:not(.cm-tooltip-autocomplete-disabled)')
       .getByRole('option', { name, selected: true })
       .waitFor();
-    await page.keyboard.press('Tab');
+    await press(key);
   }
 
-  const redVerdict = () =>
-    page.locator('#say', { hasText: "didn't start its timer" }).waitFor({ state: 'attached' });
-  const line = (hasText: string) => page.locator('.cm-line', { hasText }).waitFor();
+  test('nobody needs a mouse', async () => {
+    await tab.open('01');
+    await tab.shows('.cm-focused');
+    await tab.page.keyboard.insertText('return { time: 1, process: this.process };');
+    await tab.shows('#echo button');
+    await press('Escape', 'Shift+Tab');
+    expect(await tab.page.evaluate('document.activeElement.textContent')).toBe('More');
+    await press('Enter', 'Tab', 'Escape');
+    expect(await tab.button('Download').count()).toBe(0);
+    await press('Enter', 'Tab', 'Enter');
+    await tab.locator('.cm-search :focus').press('Escape');
+    expect(await tab.button('Download').count()).toBe(0);
+    await tab.locator('#task-tab').press('End');
+    await press('Tab', 'Tab', 'Enter');
+    await tab.shows('summary:focus', 'Nudge');
+    await tab.locator('#verdicts').press('Enter');
+    await press('Enter');
+    await tab.shows('#result-tab:focus');
+    await tab.says(/athens/i);
+  });
 
-  // The service takes seconds to start, so both widths share it.
-  describe('with a keyboard', () => {
-    let seen: Watched;
-    beforeAll(async () => {
-      seen = watchPage(page);
-      await load(file);
-    });
-    afterAll(() => page.setViewportSize({ width: 1280, height: 720 }));
+  test('half a line and half a word are no failures', async () => {
+    await tab.open('00');
+    // At once: in between, each would be a whole line.
+    await tab.write('Math.ceil(n / 2');
+    await tab.states("Line 11 isn't valid yet.");
+    await tab.write(') + maj');
+    await tab.states("There's no maj yet.");
+    await tab.says(questions['00']!.reply(undefined).say);
+    await press('Home');
+    await tab.fails(/maj is not defined/);
+  });
 
-    // The narrow page comes first, because only the wide one puts the focus back on the `todo` by itself.
-    test.each(
-      sampleOf(
-        [
-          { width: 390, height: 750 },
-          { width: 1366, height: 768 },
-        ],
-        (_, nth) => nth === 0,
-      ),
-    )('a typo is found and mended by keyboard, at a width of $width', async (viewport) => {
-      await page.setViewportSize(viewport);
-      const { keyboard } = page;
-      await begin();
-      await keyboard.type('this.peerz;');
-      await redVerdict();
-      await page.locator(`[data-error*="Did you mean 'peers'?"]`).waitFor();
-      await keyboard.press('Home');
-      await keyboard.press('F8');
+  test('the editor completes members with their comments, and leaves Enter and Tab alone otherwise', async () => {
+    await beginBlank();
+    await tab.page.keyboard.type('if (this.dis');
+    await tab.page.getByText("This process's disk, which survives a restart.").waitFor();
+    await press('Tab');
+    await offers('.rea', /^read/, 'Enter');
+    await offers("('a')) heartb", /^heartbeatMs/, 'Tab');
+    await offers(' + this.id', /^id/, 'Enter');
+    await offers('elec', /^electionTimeoutMs/, 'Enter');
+    await offers('this.pee', /^peers/, 'Escape');
+    await tab.page.keyboard.type('\n;');
+    expect(await tab.page.innerText('.cm-content')).toMatch(
+      /if \(this\.disk\.read\('a'\)\) heartbeatMs \+ this\.id\n +elec\n +this\.pee\n/,
+    );
+  });
+
+  test.each(sampleOf([PHONE, { width: 1366, height: 768 }], (size) => size === PHONE))(
+    'a typo is found and mended by keyboard, at a width of $width',
+    async (viewport) => {
+      await tab.page.setViewportSize(viewport);
+      await beginBlank();
+      await tab.write('this.peerz;');
+      await tab.locator('#say', "didn't start its timer").waitFor({ state: 'attached' });
+      await tab.shows(`[data-error*="Did you mean 'peers'?"]`);
+      await press('Home', 'F8');
       await tooltip("Property 'peerz' does not exist");
 
-      await keyboard.press('ControlOrMeta+f');
-      await page.getByRole('textbox', { name: 'Replace' }).pressSequentially('disk');
-      await keyboard.press('Enter');
-      await keyboard.press('Escape');
-      await page.locator('[data-error]').waitFor({ state: 'detached' });
-      await keyboard.press('Control+i');
+      await press('ControlOrMeta+f');
+      await tab.page.getByRole('textbox', { name: 'Replace' }).pressSequentially('disk');
+      await press('Enter', 'Escape');
+      await tab.locator('[data-error]').waitFor({ state: 'detached' });
+      await press('Control+i');
       await tooltip("This process's disk, which survives a restart.");
 
-      await keyboard.press('End');
-      await keyboard.type('\nthis.send(this.id, ');
-      await page.locator('.description b', { hasText: 'message' }).waitFor();
-      await accept("{ type: 'RequestVoteR", 'RequestVoteReply');
-      await accept("', voteG", 'voteGranted');
-      await accept(': !this.peers[0].len', 'length');
-      await keyboard.type(' });');
-      await line(
+      await press('End');
+      await tab.page.keyboard.type('\nthis.send(this.id, ');
+      await tab.shows('.description b', 'message');
+      await offers("{ type: 'RequestVoteR", 'RequestVoteReply');
+      await offers("', voteG", 'voteGranted');
+      await offers(': !this.peers[0].len', 'length');
+      await tab.page.keyboard.type(' });');
+      await tab.shows(
+        '.cm-line',
         "this.send(this.id, { type: 'RequestVoteReply', voteGranted: !this.peers[0]?.length });",
       );
-      await page.locator('.description').waitFor({ state: 'detached' });
-      expect(seen.problems).toEqual([]);
-    });
-  });
-
-  test('a tap on an underline shows its message', async () => {
-    const phone = await browser.newPage({
-      viewport: { width: 390, height: 750 },
-      hasTouch: true,
-      reducedMotion: 'reduce',
-    });
-    await load(file, phone);
-    await begin(phone);
-    await phone.keyboard.type('this.peerz;');
-    await phone.locator('[data-error]').waitFor();
-    await phone.locator('.cm-lintRange').tap();
-    await tooltip("Did you mean 'peers'?", phone);
-    await phone.close();
-  });
-
-  const scriptOf = (program: string) => `kataTypes = '${gzipSync(program).toString('base64')}'`;
-
-  test.each([
-    ['is missing', undefined, "didn't load"],
-    ['is damaged', "kataTypes = 'abcd'", "didn't load"],
-    ['crashes', scriptOf('onmessage = () => { throw new Error(); }'), 'crashed'],
-  ])(
-    'if the service %s, one line says so, and judging and the draft go on',
-    async (_, script, hasText) => {
-      const alone = join(makeTemporaryFolder(), 'page.html');
-      copyFileSync(file, alone);
-      if (script) writeFileSync(join(dirname(alone), 'playground-types.js'), script);
-      await load(alone);
-      await begin();
-      await page.locator('#no-types', { hasText }).waitFor();
-      await page.keyboard.type('this.peerz;');
-      await redVerdict();
-      await page.reload();
-      await line('this.peerz;');
+      await tab.locator('.description').waitFor({ state: 'detached' });
     },
   );
 
-  test('a page of outages has no service, and asks for none', async () => {
-    const outage = join(makeTemporaryFolder(), 'page.html');
-    await buildPageOf(findExercise('chatgpt'), '#chatgpt/build', outage);
-    expect(readdirSync(dirname(outage))).toEqual(['page.html']);
-    await page.goto(pathToFileURL(outage).href);
-    await page.locator('.cm-line.ran').first().waitFor();
-    expect(await page.locator('script[src]').count()).toBe(0);
+  test('a tap on an underline shows its message', async () => {
+    // Playwright only taps in a context with a touch screen, where the service would have to start again.
+    const devTools = await tab.page.context().newCDPSession(tab.page);
+    onTestFinished(() => devTools.detach());
+    await devTools.send('Emulation.setTouchEmulationEnabled', { enabled: true });
+    await tab.page.setViewportSize(PHONE);
+    await beginBlank();
+    await tab.write('this.peerz;');
+    await tab.shows('[data-error]');
+    const { x, y, width, height } = (await tab.locator('.cm-lintRange').boundingBox())!;
+    const touchPoints = [{ x: x + width / 2, y: y + height / 2 }];
+    await devTools.send('Input.dispatchTouchEvent', { type: 'touchStart', touchPoints });
+    await devTools.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
+    await tooltip("Did you mean 'peers'?");
+  });
+});
+
+describe.skipIf(lacksChromium)(`without the language service${ifSkipped}`, () => {
+  const scriptOf = (page: string) => join(dirname(page), 'playground-types.js');
+
+  test.each<[string, (page: string) => void, string]>([
+    ['is missing', (page) => rmSync(scriptOf(page)), "didn't load"],
+    ['is damaged', (page) => writeFileSync(scriptOf(page), "kataTypes = 'abcd'"), "didn't load"],
+    [
+      'crashes',
+      (page) => replaceLanguageService(page, 'onmessage = () => { throw new Error(); }'),
+      'crashed',
+    ],
+  ])('if it %s, one line says so, and judging and the draft go on', async (_, spoil, sentence) => {
+    const quorum = findExercise('00');
+    const tab = await openTab(browser, await buildExercisePage(quorum), {
+      reducedMotion: 'reduce',
+    });
+    spoil(tab.file);
+    await tab.open('00');
+    await tab.shows('#no-types', sentence);
+    await tab.write('n.peerz ?? 3');
+    await tab.locator('#say', 'majority(1) is 3.').waitFor({ state: 'attached' });
+    expect(await tab.page.evaluate(`kataStore.getSaved('${quorum.id}')`)).toContain('n.peerz');
+  });
+
+  test('a page of outages has none, and asks for none', async () => {
+    const tab = await openTab(browser, join(makeTemporaryFolder(), 'page.html'));
+    await buildPageOf(findExercise('chatgpt'), '', tab.file);
+    expect(readdirSync(dirname(tab.file))).toEqual(['page.html']);
+    await tab.open('chatgpt');
+    await tab.shows('.cm-line.ran');
+    expect(await tab.locator('script[src]').count()).toBe(0);
   });
 });
