@@ -2,7 +2,7 @@ import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Page } from 'playwright-core';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { ifSkipped, lacksChromium, shareChromium } from '../../harness/dev/e2e/pages/chromium.ts';
 import { buildSlides, SLIDES } from '../../harness/apps/slides/slides-build.ts';
 import { deckNames } from '../../harness/apps/slides/deck-files.ts';
@@ -288,22 +288,12 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
       );
     });
 
-    test('runs again when a link is cut, and the speaker view and the projector follow each other', async () => {
-      const before = await part('#summary').textContent();
-      const [speaker] = await Promise.all([page.waitForEvent('popup'), page.keyboard.press('s')]);
-      const copy = speaker.frameLocator('#current-slide iframe').locator(`section.present ${LINK}`);
-      await copy.locator('g').click();
-      await part(`${LINK}[aria-checked="true"]`).waitFor();
-      expect(await part('#summary').textContent()).not.toBe(before);
-      await part(`${LINK} g`).click();
-      await copy.locator(':scope[aria-checked="false"]').waitFor();
-      await speaker.close();
-    });
-
-    test('stays at its stop when the speaker view opens, which can then move it', async () => {
+    test('stays at its stop when the speaker view opens, and then the two follow each other, also when a link is cut', async () => {
       const context = await browser.newContext({ reducedMotion: 'reduce' });
+      onTestFinished(() => context.close());
       await context.clock.install();
       const projector = await context.newPage();
+      const { problems } = watchPage(projector);
       await projector.goto(page.url());
       await projector.evaluate('shown');
       await projector.evaluate(`reveal.slide(${await page.evaluate('reveal.getIndices().h')})`);
@@ -312,18 +302,29 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
         projector.waitForEvent('popup'),
         projector.keyboard.press('s'),
       ]);
-      const STOPS = 'section.present live-lab .fragment.visible';
-      const copy = speaker.frameLocator('#current-slide iframe').locator(STOPS);
-      await copy.waitFor({ state: 'attached' });
+      const shownLab = projector.locator('section.present live-lab');
+      const copy = speaker
+        .frameLocator('#current-slide iframe')
+        .locator('section.present live-lab');
+      const STOPS = '.fragment.visible';
+      await copy.locator(STOPS).waitFor({ state: 'attached' });
       // The speaker view holds its news back for half a second. A message of our own then arrives after them.
       await context.clock.runFor(1_000);
       await projector.evaluate(`addEventListener('message', ({ data }) => (window.last = data))`);
       await speaker.evaluate(`opener.postMessage('{}', '*')`);
       await projector.waitForFunction(`window.last === '{}'`);
-      expect(await projector.locator(STOPS).count()).toBe(1);
+      expect(await shownLab.locator(STOPS).count()).toBe(1);
       await speaker.keyboard.press('PageUp');
-      await projector.locator(STOPS).waitFor({ state: 'detached' });
-      await context.close();
+      await shownLab.locator(STOPS).waitFor({ state: 'detached' });
+
+      await copy.locator(`${LINK}[aria-checked="false"]`).waitFor();
+      const before = await shownLab.locator('#summary').textContent();
+      await copy.locator(`${LINK} g`).click();
+      await shownLab.locator(`${LINK}[aria-checked="true"]`).waitFor();
+      expect(await shownLab.locator('#summary').textContent()).not.toBe(before);
+      await shownLab.locator(`${LINK} g`).click();
+      await copy.locator(`${LINK}[aria-checked="false"]`).waitFor();
+      expect(problems).toEqual([]);
     });
 
     test.each([
@@ -537,7 +538,7 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
     beforeAll(async () => {
       write('06-raft-leader-election', 'exercises');
       server = await serveSlides({ port: 0, attempts: mine });
-      await open('00-welcome&mine', server.url);
+      await open('06-raft-leader-election&mine', server.url);
     });
     afterAll(() => server.close());
 
@@ -602,8 +603,8 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
         page.waitForFunction(
           `reveal.getCurrentSlide().querySelector('space-time-story').shadowRoot.getElementById('say').textContent === ${JSON.stringify(caption)}`,
         );
+      await page.evaluate('scene.remove()');
       write('06-raft-leader-election', 'solutions', () => 'export class Nothing {}');
-      await open('06-raft-leader-election&mine', server.url);
       await page.evaluate(`reveal.slide(${slideOf('06-raft-leader-election', 'raft-split-vote')})`);
       await said('raft-leader-election.ts does not export RaftServer.');
       write('06-raft-leader-election', 'solutions', (text) =>

@@ -1,8 +1,8 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import type { BrowserContextOptions, Page } from 'playwright-core';
-import { beforeAll, describe, expect, onTestFinished, test } from 'vitest';
+import type { Page } from 'playwright-core';
+import { afterEach, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import type { TourOnPage } from '../../teaching/attempt/load-tour.ts';
 import { findBarriers } from '../../dev/e2e/pages/accessibility.ts';
 import { ifSkipped, lacksChromium, shareChromium } from '../../dev/e2e/pages/chromium.ts';
@@ -14,6 +14,8 @@ import { unwrittenStub } from '../../workspace/exercises/stub-in-git.ts';
 import { makeTemporaryFolder } from '../../workspace/system/temporary-folder.ts';
 import { tourPage } from './tour-page.ts';
 
+const LAPTOP = { width: 1280, height: 720 };
+
 describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
   const raft = findExercise('06');
   const solution = solutionOf(raft);
@@ -23,27 +25,24 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
   let seen: Watched;
   let tour: TourOnPage;
   beforeAll(async () => {
-    page = await browser.newPage();
+    page = await browser.newPage({ reducedMotion: 'reduce' });
     seen = watchPage(page);
     tour = await recordTour(raft);
   });
+  afterEach(async () => {
+    await page.evaluate('localStorage.clear()');
+    expect(seen.problems).toEqual([]);
+  });
 
-  async function open(
-    own: string,
-    shown = tour,
-    { reducedMotion = 'reduce', viewport }: BrowserContextOptions = {},
-  ) {
-    const attempt = { path: raft.file, code: own, isGreen: false };
+  /** Loads a page with a tour and the visitor's `code`, at the address `hash`. */
+  async function open({ hash = '', code = '', shown = tour, viewport = LAPTOP } = {}) {
+    const attempt = { path: raft.file, code, isGreen: false };
     writeFileSync(
       file,
       await tourPage({ id: raft.id, number: '06', title: raft.title, tour: shown, attempt }),
     );
-    await page.emulateMedia({ reducedMotion });
-    await page.setViewportSize(viewport ?? { width: 1280, height: 720 });
-    const before = seen.problems.length;
-    onTestFinished(() => expect(seen.problems.slice(before)).toEqual([]));
-    await page.goto(pathToFileURL(file).href);
-    await page.evaluate('localStorage.clear()');
+    await page.setViewportSize(viewport);
+    await follow(hash);
   }
 
   const text = (selector: string) => page.innerText(selector);
@@ -80,7 +79,7 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
   const tickedRules = () => page.locator('button:has(.done) .rule-title').allTextContents();
 
   test('keys lead through the scenes, and raw fields are one key away', async () => {
-    await open('');
+    await open();
     expect(await text('.tour-caption')).toMatch(/^Scene 1 of 10\s+Three servers/);
     expect(await page.isVisible('.tour-fields')).toBe(false);
     await press('ArrowRight', 'Space', 'PageDown', 'ArrowLeft');
@@ -94,14 +93,15 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
 
   test("a scene's messages fly, but not with reduced motion", async () => {
     const flights = `document.querySelector('.tour-next').click(), document.querySelector('cluster-view').shadowRoot.getAnimations().length`;
-    await open('');
+    await open();
     expect(await page.evaluate(flights)).toBe(0);
-    await open('', tour, { reducedMotion: 'no-preference' });
+    await page.emulateMedia({ reducedMotion: 'no-preference' });
+    onTestFinished(() => page.emulateMedia({ reducedMotion: 'reduce' }));
     expect(await page.evaluate(flights)).toBeGreaterThan(0);
   });
 
   test("on a phone, each scene's cluster, caption and buttons are in sight together", async () => {
-    await open('', tour, { viewport: { width: 390, height: 750 } });
+    await open({ viewport: { width: 390, height: 750 } });
     for (const { caption } of tour.recording.scenes) {
       const next = (await page.locator('.tour-next').boundingBox())!;
       expect(next.y + next.height, caption).toBeLessThanOrEqual(750);
@@ -111,7 +111,7 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
   });
 
   test('whoever takes over can elect another leader, undo that, and go back to the scene', async () => {
-    await open('');
+    await open();
     await choose('Scene 6');
     await press('t');
     await move('s1 crashes', 's3: election timeout');
@@ -128,7 +128,7 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
   const WIN = `${FORGETS}/s2-election-timeout.s2-s1-requestvote.s1-s2-requestvotereply.s1-crashes.s1-restarts.s3-election-timeout.s3-s1-requestvote.s1-s3-requestvotereply`;
 
   test('a win ticks the rule and shows its line, and with the rule the moves stop at a refused vote', async () => {
-    await open('');
+    await open();
     await choose('Break it', 'Remember your vote', 'Hint');
     expect(await text('.game-status')).toMatch(/^Hint\. Two candidates/);
     await move('s2: election timeout', 's2 → s1', 's1 → s2', 's1 crashes');
@@ -161,8 +161,7 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
   });
 
   test("somebody else's win opens from its link, and earns no tick", async () => {
-    await open('');
-    await follow(`${WIN}.`);
+    await open({ hash: `${WIN}.` });
     expect(await text('h1')).toBe('This run breaks it');
     expect(await tickedRules()).toEqual([]);
     await choose('Try it yourself');
@@ -180,21 +179,20 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
     ],
     ['names no scene', '#break/scene-99', /a game that this page doesn't have/, 0],
   ])('a link that %s says so, and leads to a game', async (_, hash, sentence, moves) => {
-    await open('');
-    await follow(hash);
+    await open({ hash });
     expect(await text('.game-status')).toMatch(sentence);
     expect(await page.locator('.game-diagram li').count()).toBe(moves);
   });
 
   test("the clock stops at a win, whose story tells the flaw's effect", async () => {
-    await open('');
-    await follow('#break/vote-only-once/s1-election-timeout.s2-election-timeout.run-100-ms');
+    await open({
+      hash: '#break/vote-only-once/s1-election-timeout.s2-election-timeout.run-100-ms',
+    });
     for (const id of ['s1', 's2']) expect(await stateOf(id)).toMatch(/leader/i);
     expect(await text('.game-story')).toMatch(/Move 3: the cause\s+So s\d also says yes/);
   });
 
   test('each kind of move is told in a sentence', async () => {
-    await open('');
     const moves = {
       's1-election-timeout': /^s1 .*, and .*“/,
       'a-copy-of-s1-s2-requestvote': /^s2 gets a duplicate of “.+” from s1, and answers “yes/,
@@ -205,7 +203,7 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
       'lose-all-messages': /^2 messages are lost\.$/,
       'run-100-ms': /^As time passes, \d+ messages arrive/,
     };
-    await follow(`${FORGETS}/${Object.keys(moves).join('.')}`);
+    await open({ hash: `${FORGETS}/${Object.keys(moves).join('.')}` });
     expect(await page.locator('.game-diagram .said').allTextContents()).toEqual(
       Object.values(moves).map((sentence) => expect.stringMatching(sentence)),
     );
@@ -215,8 +213,8 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
     ['on request', false],
     ['at once in a hand-out, without code', true],
   ])('a winning run plays %s', async (_, isHandOut) => {
-    await open('', isHandOut ? ((await withoutSolution(tour)) as TourOnPage) : tour);
-    await follow(FORGETS);
+    const shown = isHandOut ? ((await withoutSolution(tour)) as TourOnPage) : tour;
+    await open({ hash: FORGETS, shown });
     if (!isHandOut) {
       await page.click('.game-more summary');
       await choose('Show me');
@@ -240,22 +238,22 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
     ['loops', solution.replace('this.becomeLeader();', 'for (;;);'), /^Scene 5 .* stops\s.*loop/],
     ["can't be read", 'class {', /^Scene 1 .* stops\s.*cannot be read/],
   ])('code that %s plays as far as it gets', async (_, code, caption) => {
-    await open(code);
+    await open({ code });
     await choose('Run my code');
     await press('End');
     expect(await text('.tour-caption')).toMatch(caption);
   });
 
   test("code that isn't green is told that one run is no test", async () => {
-    await open(solution.replace('this.disk.flush();', ''));
+    await open({ code: solution.replace('this.disk.flush();', '') });
     await choose('Run my code');
     await press('End');
     expect(await text('.tour-notice')).toContain("its tests aren't green yet");
   });
 
   test('a released run opens on the board, and starting over leads to a table that keys can win', async () => {
-    await open('', await recordTour(findExercise('24')));
-    await follow('#break/prevent-write-skew/alice-db-read');
+    const shown = await recordTour(findExercise('24'));
+    await open({ hash: '#break/prevent-write-skew/alice-db-read', shown });
     expect(await page.isVisible('game-board')).toBe(true);
     await choose('Start over', 'Alice reads');
     await press('Enter', 'Enter', 'Tab', 'Enter', 'Enter');
@@ -271,10 +269,10 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
 
   test('a recording is only taken over once the own code runs', async () => {
     const recorded = { ...tour, solution: undefined };
-    await open(unwrittenStub(raft), recorded);
+    await open({ code: unwrittenStub(raft), shown: recorded });
     await press('t');
     expect(await text('.game-refused')).toMatch(/without solutions.*haven't written step 1/);
-    await open(solution, recorded);
+    await open({ code: solution, shown: recorded });
     await press('t');
     expect(await text('.game-lead')).toMatch(/^This is your code/);
   });

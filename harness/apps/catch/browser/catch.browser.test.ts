@@ -1,14 +1,14 @@
 import type { Page } from 'playwright-core';
 import { beforeAll, describe, expect, test } from 'vitest';
-import { spawnCommand } from '../../../dev/e2e/command.ts';
+import { command, spawnCommand } from '../../../dev/e2e/command.ts';
 import { watchPage, type Watched } from '../../../dev/e2e/pages/watched-page.ts';
 import { findExercise } from '../../../workspace/exercises/catalog.ts';
 import { knownRuns } from '../case.ts';
 import { ifSkipped, lacksChromium, shareChromium } from '../../../dev/e2e/pages/chromium.ts';
 import { IN_PAGE } from '../../../../slides/player/in-page.ts';
 
-test('an outage has no game, and names one that there is', () => {
-  const { exitCode, stderr } = spawnCommand(['catch', 'chatgpt']);
+test('an outage has no game, and names one that there is', async () => {
+  const { exitCode, stderr } = await command(['catch', 'chatgpt']);
   expect(exitCode).toBe(2);
   expect(stderr).toBe('chatgpt has no such game.\nNext: npm run catch 00\n');
 });
@@ -146,10 +146,13 @@ describe.skipIf(lacksChromium)(`npm run catch 05${ifSkipped}`, () => {
       encodeURIComponent('            a1   a2\np1 prepares   promises'),
     ],
   ])('a link that has %s in it opens an empty run', async (_, hash) => {
-    await page.goto('about:blank');
+    const sentence = "That link doesn't have a whole run of this game";
+    await button('+ prepare').click();
+    await button('Show an example').waitFor({ state: 'hidden' });
+    await page.getByText(sentence).waitFor({ state: 'hidden' });
     await page.goto(`${address}#${hash}`);
     await button('Show an example').waitFor();
-    await states("That link doesn't have a whole run of this game");
+    await states(sentence);
   });
 
   test('nothing went wrong so far, and nothing came from anywhere', () => {
