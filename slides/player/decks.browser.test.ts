@@ -580,10 +580,10 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
       ],
       [
         'lacks an export',
-        'raft-chain-calm',
-        '07-election-stall-lab',
-        (text) => text.replace('export class RaftServer', 'class RaftServer'),
-        /^election-stall-lab\.ts does not export RaftServer\.$/,
+        'quorum-overlap',
+        '02-quorum-reads',
+        (text) => text.replace('export class Replica', 'class Replica'),
+        /^quorum-reads\.ts does not export Replica\.$/,
       ],
     ])('one that %s says so in a sentence', async (_, scene, exercise, edit, said) => {
       write(exercise, 'solutions', edit);
