@@ -1,5 +1,5 @@
 import type { Exercise } from '../../workspace/exercises/catalog.ts';
-import { renderPage } from '../playground/page-file.ts';
+import { packPage } from '../playground/page-file.ts';
 import { caseOf } from './case.ts';
 
 /**
@@ -9,7 +9,7 @@ import { caseOf } from './case.ts';
  */
 export async function gamePage(exercises: readonly Exercise[], isInSite = false): Promise<string> {
   if (exercises.length === 0) return NO_GAME;
-  return renderPage('catch', { data: await Promise.all(exercises.map(caseOf)) }, isInSite);
+  return packPage('catch', { data: await Promise.all(exercises.map(caseOf)) }, isInSite);
 }
 
 const NO_GAME = `<!doctype html><title>Catch the bugs</title><p>This course has no game. <a href="playground.html">Back to the exercises</a>`;

@@ -22,7 +22,7 @@ export interface PageContent {
  * rest is zipped: the data, `main.ts` and the program of the page's thread (`worker.ts`). With `isSite`, the exercises,
  * outages and game are in one folder, and link to each other.
  */
-export async function renderPage(
+export async function packPage(
   app: 'catch' | 'playground',
   { data, startData = {}, hash = '' }: PageContent,
   isSite = false,
