@@ -54,9 +54,7 @@ test('one Raft grows from 06 to all ten levels of 22', async () => {
   kata.write(STORE, withStore(justCarried, 'WithSessions'));
   expect((await kata.told('test', '22')).said).toMatch(/ 90 of 100 points.* get, flushes [1-9]/);
   kata.write(STORE, withStore(justCarried, 'WithSnapshots'));
-  // carry.mutation.test.ts gives this store all its runs.
-  const { said } = await kata.told('test', '22', '--runs', '1');
-  expect(said).toMatch(/100 of 100 points.* get, flushes 0 /);
+  expect((await kata.told('test', '22')).said).toMatch(/100 of 100 points.* get, flushes 0 /);
 
   await kata.told('restore', '22', '001');
   expect(kata.read(STORE)).toBe(firstIdea);
