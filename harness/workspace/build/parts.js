@@ -8,7 +8,7 @@
  * - `modules`, in which each source file is a file of its own, as `engine/simulator/trace.js`. Tests import those, and
  *   their stack traces name the source.
  *
- * @typedef {keyof typeof BUNDLES | 'other-commands' | Worker | 'modules'} Part
+ * @typedef {keyof typeof COMMANDS | 'other-commands' | Worker} Part
  */
 
 /** @typedef {(typeof WORKERS)[number]} Worker */
@@ -17,16 +17,19 @@
 export const WORKERS = /** @type {const} */ (['judgeWorker', 'participant']);
 
 /** Commands that people use together share a bundle, because they also share most of their code. */
-const BUNDLES = {
+const COMMANDS = {
   testing: ['start', 'test'],
   learning: ['hint', 'trace', 'replay', 'diff', 'reset', 'restore', 'catch-up', 'bet', 'help'],
+  // Its tests import the modules anyway.
+  modules: ['verify'],
 };
 
 /** All parts. @type {readonly Part[]} */
 export const PARTS = ['testing', 'learning', 'other-commands', ...WORKERS, 'modules'];
 
-/** The part that has a command. @returns {Part} */
-export function bundleOf(/** @type {string} */ command) {
-  const names = /** @type {(keyof typeof BUNDLES)[]} */ (Object.keys(BUNDLES));
-  return names.find((name) => BUNDLES[name].includes(command)) ?? 'other-commands';
+/** The part that has a command. Without a name, or with an option in its place, that's `help`. @returns {Part} */
+export function partOf(name = 'help') {
+  const command = name.startsWith('-') ? 'help' : name;
+  const parts = /** @type {(keyof typeof COMMANDS)[]} */ (Object.keys(COMMANDS));
+  return parts.find((part) => COMMANDS[part].includes(command)) ?? 'other-commands';
 }

@@ -2,6 +2,7 @@
 // and their order, limits the CPU time between them, and reports how far the worker got and why it ended. That's slower
 // than the pool, but it can tell which guarantee hangs or crashes.
 import type { ChildProcess } from 'node:child_process';
+import { printError } from '../../base/invocation.js';
 import type { Quiz } from '../../teaching/quiz/quiz.ts';
 import { checkedMessage } from './check-message.ts';
 import type { WorkerMessage, ToJudge } from './judge-worker.ts';
@@ -9,7 +10,6 @@ import type { WorkerOutcome } from './printed.ts';
 import { type Overdue, processorLimit } from './processor-limit.ts';
 import { sandboxFor } from './sandbox.ts';
 import { startProcess, takeWorker } from './prefork.ts';
-import { printError } from '../../base/invocation.js';
 
 /** The results of a worker, as far as it got. */
 export interface WorkerResult {
