@@ -26,7 +26,7 @@ export const FRESH_CHECKOUT: Session = {
     ...typed('slides --build', 'room --prepare'),
     { args: ['slides', '--port', '0'], until: /Slides: / },
     { args: ['room', '--no-hand-out'], until: /Ctrl-C/ },
-    ...typed('update --hand-out ../hand-out', 'catch-up 11', 'lab 07', 'live 06'),
+    ...typed('update --hand-out ../hand-out --reveal', 'catch-up 11', 'lab 07', 'live 06'),
     ...typed('etcd --compare --only-yours --kills 1 --cuts 0 --seconds 0'),
   ],
 };

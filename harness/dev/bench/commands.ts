@@ -3,7 +3,7 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { readdirSync, symlinkSync } from 'node:fs';
-import { cpus, freemem } from 'node:os';
+import { cpus } from 'node:os';
 import { join } from 'node:path';
 import { git } from '../../base/git.js';
 import { environment } from '../../base/invocation.js';
@@ -20,7 +20,6 @@ interface Cost {
   readonly cpuMs: number;
   /** The longest time in which the command printed nothing. */
   readonly silenceMs: number;
-  readonly bytes: number;
 }
 
 /**
@@ -34,9 +33,9 @@ export async function timeCommands(
   kata: string,
 ): Promise<void> {
   print(`Each command twice, through a pipe (${NODE}, without npm's own start).`);
-  print('CPU time and memory are those of the whole machine, so leave it idle.\n');
-  print(row('', ['first', '', 'second', '', 'longest', 'most']));
-  print(row('', ['wait', 'CPU', 'wait', 'CPU', 'silence', 'memory']));
+  print('CPU time is that of the whole machine, so leave it idle.\n');
+  print(row('', ['first', '', 'second', '', 'longest']));
+  print(row('', ['wait', 'CPU', 'wait', 'CPU', 'silence']));
   const origin = snapshotOf(kata);
   const count = sessions.flatMap(({ commands }) => commands).length;
   let done = 0;
@@ -78,13 +77,13 @@ async function costOf(
   root: string,
   verdicts: string,
 ): Promise<Cost> {
-  const [beganMs, cpuMs, freeBytes] = [performance.now(), machineCpuMs(), freemem()];
+  const [beganMs, cpuMs] = [performance.now(), machineCpuMs()];
   const child = spawn(process.execPath, ['harness/cli/launch.js', ...args], {
     cwd: root,
     env: { ...environment(), INIT_CWD: root, KATA_VERDICTS: verdicts, KATA_PROGRESS: '' },
     stdio: ['ignore', 'pipe', 'pipe'],
   });
-  let [said, saidMs, silenceMs, bytes] = ['', beganMs, 0, 0];
+  let [said, saidMs, silenceMs] = ['', beganMs, 0];
   const endSilence = () => {
     silenceMs = Math.max(silenceMs, performance.now() - saidMs);
     saidMs = performance.now();
@@ -95,13 +94,11 @@ async function costOf(
       said += text;
       if (until?.test(said) && !child.killed) child.kill('SIGINT');
     });
-  const sampling = setInterval(() => (bytes = Math.max(bytes, freeBytes - freemem())), SAMPLE_MS);
   const [exitCode] = (await once(child, 'close')) as [number | null];
-  clearInterval(sampling);
   endSilence();
   if (exitCode === REFUSED || /^Node\.js v/m.test(said))
     throw new UserError(`${args.join(' ')} has failed:\n${said.trim()}`, `npm run ${args[0]}`);
-  return { waitMs: saidMs - beganMs, cpuMs: machineCpuMs() - cpuMs, silenceMs, bytes };
+  return { waitMs: saidMs - beganMs, cpuMs: machineCpuMs() - cpuMs, silenceMs };
 }
 
 /** Node can't ask for the CPU time of other processes, and a command's workers outlive it by a moment. */
@@ -112,18 +109,17 @@ function machineCpuMs(): number {
 function describeCosts({ args }: TimedCommand, first: Cost, second: Cost): string {
   const silenceMs = Math.max(first.silenceMs, second.silenceMs);
   const times = [first.waitMs, first.cpuMs, second.waitMs, second.cpuMs, silenceMs];
-  return row(` ${args.join(' ')}`, [
-    ...times.map((ms) => `${(ms / 1_000).toFixed(1)} s`),
-    `${Math.round(Math.max(first.bytes, second.bytes) / 2 ** 20)} MB`,
-  ]);
+  return row(
+    ` ${args.join(' ')}`,
+    times.map((ms) => `${(ms / 1_000).toFixed(1)} s`),
+  );
 }
 
 function row(name: string, cells: readonly string[]): string {
   return (name.slice(0, NAME_WIDTH).padEnd(NAME_WIDTH) + formatRow(9, cells)).trimEnd();
 }
 
-const NAME_WIDTH = 26;
-const SAMPLE_MS = 25;
+const NAME_WIDTH = 35;
 /** The exit code of a command that wasn't understood. */
 const REFUSED = 2;
 const NOT_COPIED = ['.git', '.kata', 'node_modules'];
