@@ -18,8 +18,8 @@ export const WORKERS = /** @type {const} */ (['judgeWorker', 'participant']);
 
 /** Commands that people use together share a bundle, because they also share most of their code. */
 const COMMANDS = {
-  testing: ['start', 'test'],
-  learning: ['hint', 'trace', 'replay', 'diff', 'reset', 'restore', 'catch-up', 'bet', 'help'],
+  testing: ['start', 'test', 'hint', 'trace'],
+  learning: ['replay', 'diff', 'reset', 'restore', 'catch-up', 'bet', 'help'],
   // Its tests import the modules anyway.
   modules: ['verify'],
 };
