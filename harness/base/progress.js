@@ -9,7 +9,8 @@ import { invocation, oncePerCommand } from './invocation.js';
 
 /**
  * Shows a sentence, such as "Testing exercise 3 of 28", for as long as `work` takes. If work that shows progress is part
- * of other such work, only the outer sentence appears, because it knows how far the whole is.
+ * of other such work, only the outer sentence appears, because it knows how far the whole is. One that doesn't know can
+ * end in a colon, and is then followed by the inner one.
  *
  * @template Result
  * @param {string} sentence says what's being done, without a full stop
@@ -124,11 +125,15 @@ class Progress {
     this.#isWriting = false;
   }
 
+  /** The sentence with its seconds. In a narrow terminal, the sentence loses its end. */
   #line() {
-    const [task] = this.#tasks;
-    if (task === undefined) return '';
+    const [outer, inner] = [...this.#tasks].map(({ sentence }) => sentence);
+    if (outer === undefined) return '';
+    const sentence = outer.replace(/:$/, () => (inner ? `. ${inner}` : ''));
     const seconds = Math.floor(this.#waitedMs() / 1_000);
-    return seconds > 0 ? `${task.sentence} (${seconds} s)` : task.sentence;
+    const time = seconds > 0 ? ` (${seconds} s)` : '';
+    const room = (this.#stderr.columns || Infinity) - time.length - MARGINS;
+    return (sentence.length > room ? `${sentence.slice(0, room - 3)}...` : sentence) + time;
   }
 
   #waitedMs() {
@@ -156,7 +161,9 @@ const FIRST_SILENCE_MS = 1_500;
 /** Further lines come after this long, or after this share of the wait so far, so that they don't flood a log. */
 const SILENCE_MS = 5_000;
 const SILENT_SHARE = 0.1;
+/** The columns that stay empty: the first and the last. */
+const MARGINS = 2;
 const ERASE = '\r\u001B[K';
-/** A line that wrapped would take two rows, of which only one is erased. */
+/** Wide letters could still make a line wrap, and only its second row would be erased. */
 const NO_WRAPPING = '\u001B[?7l';
 const WRAPPING = '\u001B[?7h';

@@ -7,6 +7,7 @@ afterEach(() => void vi.useRealTimers());
 
 interface Setting {
   readonly terminals?: readonly ('stdout' | 'stderr')[];
+  readonly columns?: number;
   readonly args?: readonly string[];
   readonly env?: Record<string, string>;
 }
@@ -15,12 +16,13 @@ const TERMINAL: Setting = { terminals: ['stdout', 'stderr'] };
 
 /** All that a command writes to its two streams, in order. An erased line ends in `<erased>`. */
 async function written(
-  { terminals = [], args = [], env = {} }: Setting,
+  { terminals = [], columns, args = [], env = {} }: Setting,
   command: () => Promise<unknown>,
 ): Promise<string> {
   let text = '';
   const stream = (name: 'stdout' | 'stderr') => ({
     isTTY: terminals.includes(name),
+    columns,
     write: (more: string) => void (text += more),
   });
   const given = { argv: args, env, stdout: stream('stdout'), stderr: stream('stderr') };
@@ -60,6 +62,21 @@ test('work that blocks the thread shows each update at once, and hides the work 
       update('2 of 2');
     });
   expect(await written(TERMINAL, work)).toBe(' 1 of 2<erased> 2 of 2<erased>');
+});
+
+test('a sentence that ends in a colon is followed by the work inside it', async () => {
+  const work = () => withProgress('Trying step 5:', () => withProgress('Test 1 of 2', () => {}));
+  expect(await written(TERMINAL, work)).toBe(
+    ' Trying step 5<erased> Trying step 5. Test 1 of 2<erased>',
+  );
+});
+
+test('in a narrow terminal, the sentence is cut, and the seconds stay', async () => {
+  const work = () =>
+    withProgress('Testing 1 of 2, a-long-name', () => vi.advanceTimersByTime(1_000));
+  expect(await written({ ...TERMINAL, columns: 26 }, work)).toBe(
+    ' Testing 1 of 2, a-lon...<erased> Testing 1 of 2,... (1 s)<erased>',
+  );
 });
 
 test.for<[string, Setting]>([

@@ -133,7 +133,7 @@ function trialJudge(exercise: Exercise, code: string, asked: readonly Judged[], 
   };
   const trials = new Map<string, Trial>();
   const describe = (steps: readonly number[]) =>
-    `Trial ${trials.size + 1}: testing the code with our ${steps.length > 1 ? 'steps' : 'step'} ${steps.join(', ')}`;
+    `Trying our ${steps.length > 1 ? 'steps' : 'step'} ${steps.join(', ')}:`;
   return async (steps: readonly number[], likelyRed: readonly string[]): Promise<Trial> => {
     const sorted = steps.toSorted((a, b) => a - b);
     const trial =
