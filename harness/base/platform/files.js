@@ -1,24 +1,21 @@
 // @ts-check
-// File operations that work the same on Linux, macOS and Windows. The harness uses these instead of Node's own rmSync,
-// cpSync and ftruncateSync, which fail on Windows, each in its own way.
+// File operations that work the same on Linux, macOS and Windows.
 import {
   closeSync,
-  copyFileSync,
+  cpSync,
   fsyncSync,
   lstatSync,
-  mkdirSync,
   openSync,
   readdirSync,
   rmdirSync,
-  statSync,
   truncateSync,
   unlinkSync,
 } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { join } from 'node:path';
 
 /**
- * Removes a file or a whole folder, if it's there, and follows no link. On Windows, the rmSync of Node 24.12 silently
- * does nothing if the path has an umlaut.
+ * Removes a file or a whole folder, if it's there, and follows no link. Unlike rmSync, it goes file by file, so that the
+ * tests of crash recovery see each state that a kill can leave.
  */
 export function remove(/** @type {string} */ path) {
   unlessMissing(() => {
@@ -33,15 +30,9 @@ export function removeFile(/** @type {string} */ path) {
   unlessMissing(() => unlinkSync(path));
 }
 
-/**
- * Copies a file or a whole folder, and makes the folders above it. A link is copied as what it leads to. On Windows,
- * the cpSync of Node 22 and 24.13 ends the process if a path has an umlaut.
- */
+/** Copies a file or a whole folder, and makes the folders above it. A link is copied as what it leads to. */
 export function copy(/** @type {string} */ from, /** @type {string} */ to) {
-  const isFolder = statSync(from).isDirectory();
-  mkdirSync(isFolder ? to : dirname(to), { recursive: true });
-  if (!isFolder) return copyFileSync(from, to);
-  for (const name of readdirSync(from)) copy(join(from, name), join(to, name));
+  cpSync(from, to, { recursive: true, dereference: true });
 }
 
 /** Shortens a file. It takes a path, because Windows refuses to do it through a descriptor that appends. */

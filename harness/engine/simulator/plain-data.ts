@@ -94,7 +94,6 @@ const NOT_PLAIN = Symbol('not plain');
 /** Deeper than any message that a person writes. A cycle gets there at once. */
 const MAX_DEPTH = 100;
 
-// Copying key by key, then freezing, takes a fifth of the time of `Object.freeze({ ...value })` on Node 20.
 function tryCopy(value: unknown, depth: number, freezes = true): unknown {
   if (typeof value !== 'object' || value === null) {
     return typeof value === 'function' || typeof value === 'symbol' ? NOT_PLAIN : value;
