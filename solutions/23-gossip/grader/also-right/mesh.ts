@@ -10,7 +10,8 @@ const DISTANCES = [1, -1, 4, -4];
 
 export class Server extends Process<Message> {
   readonly known = new Set<number>();
-  private log = (this.disk.read<string>('log')?.match(/\d+/g) ?? []).map(Number);
+  /** On the disk, each number stands in brackets, so that a torn one doesn't count. */
+  private log = (this.disk.read<string>('log')?.match(/\d+(?=\))/g) ?? []).map(Number);
   private acknowledged: Record<ProcessId, number> = {};
   private got: Record<ProcessId, number> = {};
 
@@ -43,7 +44,7 @@ export class Server extends Process<Message> {
   private learn(numbers: number[]): void {
     const fresh = numbers.filter((n) => !this.known.has(n));
     if (fresh.length === 0) return;
-    this.disk.append('log', `${fresh.join(' ')} `);
+    this.disk.append('log', fresh.map((n) => `(${n})`).join(''));
     this.disk.flush();
     this.log.push(...fresh);
     for (const n of fresh) this.known.add(n);
