@@ -12,6 +12,7 @@ import { filesOfTests } from '../../workspace/exercises/compiled-tests.ts';
 import { isOurs } from '../../workspace/exercises/curriculum.ts';
 import { knownMistakes } from '../../workspace/exercises/known-mistakes.ts';
 import { withMistake } from '../../workspace/runner/run-mistake.ts';
+import { hasOpening } from '../bench/copied-opening.ts';
 import { byNames, type Grain } from '../verify/grain.ts';
 import { idleOptions, findUncheckedInvariants, whereItFails } from '../verify/guarantee-slips.ts';
 import { EXCUSE, PROBE, type CheckSite, addCheckProbes } from '../verify/probes.ts';
@@ -42,9 +43,10 @@ export interface KnownAnswers {
 
 /** An exercise's solution and its known mistakes. */
 export async function answersTo(exercise: Exercise): Promise<KnownAnswers> {
+  const opensWithProperty = isOurs(exercise) && hasOpening(exercise);
   const wrong = (await knownMistakes(exercise)).flatMap((mistake) => {
     try {
-      const violatesOpening = isOurs(exercise) && mistake.classic && !mistake.sparesOpening;
+      const violatesOpening = opensWithProperty && mistake.classic && !mistake.sparesOpening;
       return { code: withMistake(exercise, mistake), breaks: mistake.breaks, violatesOpening };
     } catch {
       return []; // The mistake's own test says why its edit doesn't fit.
