@@ -16,7 +16,7 @@ export const OUR_FIGURES = {
     "messages per number": 5.3,
     "bytes per number, busiest": 78,
     "flushes per number": 5.8,
-    "disk bytes per number": 10,
+    "disk bytes per number": 11,
     "catching up after a crash, ms": 450
   },
   "Checksums": {
