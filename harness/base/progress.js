@@ -12,11 +12,10 @@ import { invocation, oncePerCommand } from './invocation.js';
  * of other such work, only the outer sentence appears, because it knows how far the whole is. One that doesn't know can
  * end in a colon, and is then followed by the inner one.
  *
- * @template Result
- * @param {string} sentence says what's being done, without a full stop
- * @param {(update: (sentence: string) => void) => Result | Promise<Result>} work calls `update` to say how far it is. No
- *   timer can run while it blocks the thread, so it has to do that before each long step
- * @returns {Promise<Result>}
+ * The sentence has no full stop. `work` calls `update` to say how far it is. No timer can run while it blocks the thread,
+ * so it has to do that before each long step.
+ *
+ * @type {<Result>(sentence: string, work: (update: (sentence: string) => void) => Result | Promise<Result>) => Promise<Result>}
  */
 export async function withProgress(sentence, work) {
   const progress = progressOfCommand();
