@@ -5,6 +5,7 @@ import { findQuestions } from '../quiz/find-questions.ts';
 import type { Quiz, QuizHarms } from '../quiz/quiz.ts';
 import { Switches } from '../quiz/switches.ts';
 import { drawFrom } from '../../engine/adversary/turn-runs.ts';
+import { inSequence, splitCheck } from '../../engine/checks/given.ts';
 import { type Attempt, withoutTypes } from './load.ts';
 import { withSwitches } from './switches.ts';
 
@@ -33,9 +34,9 @@ export async function quizAbout(
   const switches = new Switches();
   const all = await test({ ...attempt, js, recorder: switches });
   // The model checker is slow, and it doesn't run processes in a world that can be taped.
-  const guarantees = all.filter(
-    ({ id, check }) => holding.includes(id) && check.kind !== 'explored',
-  );
+  const guarantees = all
+    .filter(({ id, check }) => holding.includes(id) && check.kind !== 'explored')
+    .map(withoutFuzzing);
   const { questions, tried } = findQuestions(
     { changes, switches, guarantees, seed, harms },
     drawFrom(choice),
@@ -45,4 +46,15 @@ export async function quizAbout(
     tried,
     listing,
   };
+}
+
+/**
+ * Leaves out a guarantee's `fuzzing`, if it has other checks. Those runs last for minutes of virtual time, so one change
+ * that keeps the processes talking could use up the time for the whole quiz.
+ */
+export function withoutFuzzing(guarantee: Guarantee): Guarantee {
+  const { check } = guarantee;
+  if (check.kind !== 'given') return guarantee;
+  const others = () => splitCheck(check).filter(({ system }) => system === undefined);
+  return others().length > 0 ? { ...guarantee, check: inSequence(others) } : guarantee;
 }
