@@ -18,3 +18,15 @@ test('names the file that hangs, and neither one that is slow nor one that has e
   vi.advanceTimersByTime(60);
   expect(named).toEqual(['hangs']);
 });
+
+test("a result that's reported after the end of its file doesn't make that file hang", () => {
+  vi.useFakeTimers();
+  const onHang = vi.fn();
+  const reporter = watchdog(100, onHang);
+  const module = { moduleId: 'ended' } as TestModule;
+  void reporter.onTestModuleQueued?.(module);
+  void reporter.onTestModuleEnd?.(module);
+  void reporter.onTestCaseResult?.({ module } as TestCase);
+  vi.advanceTimersByTime(200);
+  expect(onHang).not.toHaveBeenCalled();
+});
