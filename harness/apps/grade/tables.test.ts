@@ -86,6 +86,15 @@ test("a name in which Excel has lost a letter is refused, although it's UTF-8 by
   );
 });
 
+test("a student's row keeps Moodle's comment exactly as it came", () => {
+  const comment = ' Clear code, \'+2\r\n\r\n-1 for\u00A0 the "names"\nU\u0308ber\u200B ';
+  const text = `name,Feedback comments\r\nAda,"${comment.replaceAll('"', '""')}"\r\nBo,\r\n`;
+  expect(readRoster(saveSample('list.csv', text)).students).toMatchObject([
+    { line: 2, savedCells: ['Ada', comment] },
+    { line: 6, savedCells: ['Bo', ''] },
+  ]);
+});
+
 test('a total is no student', () => {
   expect(readRoster(saveSample('list.csv', 'name\nAda\nTotal: 1 student')).students).toHaveLength(
     1,

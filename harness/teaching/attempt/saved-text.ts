@@ -6,7 +6,10 @@ import { getBOMEncoding } from '@exodus/bytes/encoding-browser.js';
  *
  * @throws TypeError for such a letter, with `fatal`
  */
-export function savedText(bytes: Uint8Array, { fatal = false } = {}): string {
-  const decoder = new TextDecoder(getBOMEncoding(bytes) ?? 'utf-8', { fatal });
-  return decoder.decode(bytes).replaceAll(/\r\n?/g, '\n');
+export function savedText(
+  bytes: Uint8Array,
+  { fatal = false, keepsLineEnds = false } = {},
+): string {
+  const text = new TextDecoder(getBOMEncoding(bytes) ?? 'utf-8', { fatal }).decode(bytes);
+  return keepsLineEnds ? text : text.replaceAll(/\r\n?/g, '\n');
 }

@@ -2,7 +2,7 @@
 // the instructor has made, or just a name on each line. The column titles tell which of those it is.
 import { UserError } from '../../../base/user-error.js';
 import { plural } from '../../../engine/text/plural.ts';
-import { findHeader, lineError, rowsIn, type SheetRow } from '../sheet.ts';
+import { findHeader, lineError, rowsIn, type SavedRow, type SheetRow } from '../sheet.ts';
 import { type ColumnRole, indexOfTitle, roleOf } from './roster-columns.ts';
 
 /** A class list. */
@@ -28,7 +28,7 @@ export interface Roster {
   readonly skipped: readonly SheetRow[];
 }
 
-export interface Student extends SheetRow {
+export interface Student extends SavedRow {
   readonly name: string;
   /** `id` and `group` are empty if the list doesn't have them. */
   readonly id: string;
@@ -45,7 +45,7 @@ export interface Student extends SheetRow {
 /** @throws UserError if it has nobody, no column of names, somebody twice, or is ambiguous */
 export function readRoster(file: string): Roster {
   const wrong = (line: number, why: string) => lineError(file, line, why, NEXT);
-  const all = rowsIn(file, NEXT).map(({ line, cells }) => ({ line, cells: cells.map(tidied) }));
+  const all = rowsIn(file, NEXT).map((row) => ({ ...row, cells: row.cells.map(tidied) }));
   const header = findHeader(all, countTitles);
   const titles = header?.cells ?? [];
   const platform = platformOf(titles);
@@ -163,7 +163,7 @@ function platformOf(titles: readonly string[]): Roster['platform'] {
 }
 
 /** Reads a line of a list without columns: `Ada Lee`, `Lee, Ada` or `Ada Lee, 20231001`. */
-function plainStudent(row: SheetRow): Student {
+function plainStudent(row: SavedRow): Student {
   const cells = row.cells.filter(Boolean).map(idIn);
   const id = (cells.length > 1 && cells.findLast((cell) => /[\d@]/.test(cell))) || '';
   const name = cells.filter((cell) => cell !== id).join(', ');
@@ -172,7 +172,7 @@ function plainStudent(row: SheetRow): Student {
 
 /** Reads a row of a table whose header has these titles. */
 export function studentIn(
-  row: SheetRow,
+  row: SavedRow,
   titles: readonly string[],
   platform: Roster['platform'],
 ): Student {
