@@ -37,14 +37,20 @@ interface JudgedVersion extends CurrentVersion {
 
 export function withComparison(decisions: Decisions, folder: ComparedFolder): Decisions {
   const known = bySubject(folder.record.lastRun?.works ?? []);
+  const decided = new Set(folder.table.rows.filter(({ isFilled }) => isFilled).map(filesKeyOf));
   return {
     ...decisions,
     // Work that has gone gets a new row, so that a 0 from before it arrived doesn't count again.
     keyOf(files) {
       const { student, exercise, counted, others } = files;
       const { code } = known.get(subjectOf({ student, id: exercise.id })) ?? {};
-      const key = versionKey(files);
-      return code && !counted && others.length === 0 ? questionKey([key, code]) : key;
+      const keyWith = (kept: typeof others) => {
+        const key = versionKey({ ...files, kept });
+        const hasGone = code && !counted && others.length === 0 && kept.length === 0;
+        return hasGone ? questionKey([key, code]) : key;
+      };
+      // The keys of 0.16.0 don't cover kept copies, and the decisions under those keys still count.
+      return files.kept.length > 0 && decided.has(keyWith([])) ? keyWith([]) : keyWith(files.kept);
     },
     compare: (judged) => compare(folder, decisions, judged),
   };

@@ -20,6 +20,7 @@ import {
   gradeCheckouts,
   withCourseCap,
 } from '../judging/grade-checkout.ts';
+import { isKeptCopy } from '../hand-ins/kept-copies.ts';
 import { nameGradedFile, type OtherFile } from '../hand-ins/left-out.ts';
 import { LIMITS } from '../../../teaching/attempt/limits.ts';
 
@@ -36,11 +37,13 @@ interface CandidateFiles {
   readonly counted: Candidate | undefined;
   /** The files that might count instead. */
   readonly others: readonly Candidate[];
+  /** The student's own copies of earlier versions, if there's no attempt. They might count too. */
+  readonly kept: readonly Candidate[];
 }
 
 export interface CandidateChoice extends CandidateFiles {
   readonly key: string;
-  /** Those of the others that can be judged, and then the instructor's mended copies. They're the candidates from B on. */
+  /** Those of the others that can be judged, the instructor's mended copies, and the kept ones. They're the candidates from B on. */
   readonly rivals: readonly Candidate[];
 }
 
@@ -70,14 +73,24 @@ export function choicesOf(
   return exercises.map((exercise) => {
     const { countedWay = [name] as const, others = [] } = filesFor?.(exercise.id) ?? {};
     const code = codeIn(folder, exercise);
-    const candidates = others.map(({ way, item }) => ({ way, read: () => contentOf(item) }));
+    const toCandidate = ({ way, item }: OtherFile) => ({ way, read: () => contentOf(item) });
+    const candidates = others.filter((it) => !isKeptCopy(it)).map(toCandidate);
+    const kept = others.filter(isKeptCopy).map(toCandidate);
     const counted = code && { way: countedWay, read: () => code };
     const owner = group ? `group ${group}` : (id ?? name);
-    const choice = { name, student: id || name, owner, exercise, counted, others: candidates };
+    const choice = {
+      name,
+      student: id || name,
+      owner,
+      exercise,
+      counted,
+      others: candidates,
+      kept,
+    };
     const key = keyOf(choice);
-    const originals = [...(counted ? [counted] : []), ...candidates];
+    const originals = [...(counted ? [counted] : []), ...candidates, ...kept];
     const mended = table ? changedCopies(table, key, originals) : [];
-    const rivals = [candidates, mended].flatMap((files) =>
+    const rivals = [candidates, mended, kept].flatMap((files) =>
       files.filter(mayBeCode).slice(0, MAX_RIVALS),
     );
     return { ...choice, key, rivals };
@@ -85,13 +98,17 @@ export function choicesOf(
 }
 
 /** Names one version of somebody's files by what's in them, because each download may call them something else. */
-export function versionKey({ owner, exercise, counted, others }: CandidateFiles): string {
-  return questionKey([owner, exercise.id, ...[counted, ...others].map((it) => it?.read() ?? '')]);
+export function versionKey({ owner, exercise, counted, others, kept }: CandidateFiles): string {
+  return questionKey([
+    owner,
+    exercise.id,
+    ...[counted, ...others, ...kept].map((it) => it?.read() ?? ''),
+  ]);
 }
 
 /** The files that only a person can read, such as a PDF. */
-export function documentsOf({ others, rivals }: CandidateChoice): readonly Candidate[] {
-  return others.filter((each) => !rivals.includes(each));
+export function documentsOf({ others, kept, rivals }: CandidateChoice): readonly Candidate[] {
+  return [...others, ...kept].filter((each) => !rivals.includes(each));
 }
 
 /**

@@ -103,12 +103,13 @@ export async function weighQuestions(
 
 /**
  * The candidate with full marks, if it counts anyway, or if no other file of the student's even runs. Whether a mended
- * copy counts is always up to the instructor.
+ * or a kept copy counts is always up to the instructor.
  */
 function obviousAnswer({ choice, questions, grades }: OpenChoice): ChosenCandidate | undefined {
   if (!questions.every(({ isAboutFiles }) => isAboutFiles)) return undefined;
+  const isHandedIn = (rival?: Candidate) => !rival?.isMended && !choice.kept.includes(rival!);
   const running = grades.filter(
-    (grade, nth) => !choice.rivals[nth - 1]?.isMended && isThere(grade) && !couldNotRun(grade),
+    (grade, nth) => isHandedIn(choice.rivals[nth - 1]) && isThere(grade) && !couldNotRun(grade),
   );
   const isFull = ({ points, of }: ExerciseGrade) => points === of;
   const [first] = running;
@@ -178,7 +179,11 @@ function choiceRow({ person, choice, questions, grades }: OpenChoice): QuestionR
   );
   const hasMendedCopy = rivals.some(({ isMended }) => isMended);
   // The letter is offered in advance, so that mending a copy and choosing it need no run in between.
-  const needsMending = files.length > 0 && (documents.length > 0 || grades.some(couldNotRun));
+  // Kept copies come after a mended one, so with those, its letter is still taken.
+  const needsMending =
+    files.length > 0 &&
+    choice.kept.length === 0 &&
+    (documents.length > 0 || grades.some(couldNotRun));
   const offer = `${letterAt(judged.length)}: your own version, if you mend or add a .ts file in this row's folder`;
   return {
     key: choice.key,
