@@ -7,12 +7,13 @@ import { scoreOf } from '../../../apps/playground/browser/site/points.ts';
 import { isAnswered, isStageDone } from '../../../apps/playground/browser/site/progress.ts';
 import { readBackup } from '../../../apps/playground/browser/work/backup-file.ts';
 import { mergeBackup } from '../../../apps/playground/browser/work/backup.ts';
-import type { Drafts } from '../../../apps/playground/browser/work/drafts.ts';
+import { Drafts } from '../../../apps/playground/browser/work/drafts.ts';
 import { SimulatedBrowser } from '../../../apps/playground/browser/work/simulated-browser.ts';
+import type { CodeVersion } from '../../../apps/playground/browser/work/versions.ts';
 import { brokenRules } from '../../../apps/tour/browser/wins.ts';
 import { findExercise } from '../../../workspace/exercises/catalog.ts';
 import { downloadedAttempts } from '../../../workspace/exercises/downloaded-attempts.ts';
-import { digestFixtureCode, readFixture, readTexts } from './fixtures.ts';
+import { type BrowserData, digestFixtureCode, readFixture } from './fixtures.ts';
 
 /** The exercises in which the fixtures have code, with as much of a page's data as the readers need. */
 const WRITTEN = ['00', '01'].map((number) => {
@@ -20,16 +21,22 @@ const WRITTEN = ['00', '01'].map((number) => {
   return { id, file, stub: '' } as PageExercise;
 });
 
-export async function openStorage(fixture: string) {
-  const drafts = openBrowser(readTexts(fixture));
+export async function openStorage(stored: BrowserData) {
+  return { work: await readWork(openBrowser(stored)), ...(await readTicks()) };
+}
+
+/** The progress in lessons, labs and games that the open browser has. */
+async function readTicks() {
   const { readBestRun, collection } = await importTrophies('05');
   return {
-    work: await readWork(drafts),
     lessonsRead: ['05', '06', '13'].filter((number) =>
       isStageDone({ id: findExercise(number).id } as OutlineEntry, 'learn'),
     ),
     brokenRules: brokenRules(findExercise('06').id),
     labAnswers: ['reverse', 'exact-clocks'].filter((id) => isAnswered(findExercise('13').id, id)),
+    outagesCaused: ['chatgpt', 'riak'].filter((id) =>
+      isStageDone({ id, outage: {} } as OutlineEntry, 'break'),
+    ),
     bestRun: readBestRun(),
     caughtBugs: [...collection()],
   };
@@ -38,11 +45,12 @@ export async function openStorage(fixture: string) {
 /** Opens a download in an empty browser, and as `--from` and `grade` do. */
 export async function openStoredDownload(fixture: string) {
   const bytes = readFixture(fixture);
-  const drafts = openBrowser({});
+  const drafts = openBrowser({ localStorage: {} });
   await mergeBackup(drafts, WRITTEN, await readBackup(new File([bytes], fixture), WRITTEN), '');
   const files = [...(await downloadedAttempts(fixture, new Blob([bytes])))];
   return {
     inBrowser: await readWork(drafts),
+    ticks: await readTicks(),
     inTerminal: Object.fromEntries(
       files.map(([path, code]) => [path, digestFixtureCode(Buffer.from(code))]),
     ),
@@ -62,11 +70,17 @@ function readWork(drafts: Drafts) {
   );
 }
 
-/** Until the test ends, `localStorage` has these entries. */
-function openBrowser(stored: Readonly<Record<string, string>>): Drafts {
+/** Until the test ends, the browser has this data. */
+function openBrowser({ localStorage, indexedDB }: BrowserData): Drafts {
   vi.stubGlobal('window', new EventTarget());
   onTestFinished(() => void vi.unstubAllGlobals());
-  return new SimulatedBrowser(stored).openTab();
+  const tab = new SimulatedBrowser(localStorage).openTab();
+  if (indexedDB === undefined) return tab;
+  const table = { ...indexedDB['kata']?.['versions'] } as Record<string, readonly CodeVersion[]>;
+  return new Drafts(tab.store, {
+    read: async (key) => table[key],
+    change: async (key, change) => void (table[key] = change(table[key])),
+  });
 }
 
 /** The reader of "Catch the bugs" takes its exercise from the page while it's imported. */

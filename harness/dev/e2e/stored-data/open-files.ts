@@ -6,16 +6,23 @@ import { parse } from 'csv-parse/sync';
 import { afterAll, onTestFinished } from 'vitest';
 import { readRecord } from '../../../apps/grade/record/uploads.ts';
 import { readCollection } from '../../../apps/room/collection.ts';
-import { resumeDay } from '../../../apps/room/day/resume.ts';
+import { Day } from '../../../apps/room/day/day.ts';
+import { resumeDay, type StoredDay } from '../../../apps/room/day/resume.ts';
+import type { Desk } from '../../../apps/room/overview.ts';
 import type * as Place from '../../../apps/room/place.ts';
 import { planDay } from '../../../apps/room/plan/timetable.ts';
+import type { RoomAnswer } from '../../../apps/room/report.ts';
+import { serveRoom } from '../../../apps/room/room-server.ts';
 import { remove } from '../../../base/platform/files.js';
 import { findExercise } from '../../../workspace/exercises/catalog.ts';
+import type * as HandOut from '../../../workspace/exercises/hand-out.ts';
 import type * as Kept from '../../../workspace/progress/kept-attempts.ts';
 import type * as Progress from '../../../workspace/progress/progress.ts';
 import type * as Shown from '../../../workspace/progress/shown.ts';
+import type * as Whose from '../../../workspace/progress/whose-code.ts';
+import { HERE } from '../../../workspace/system/localhost.ts';
 import { copyCheckout, importFrom } from '../copied-checkout.ts';
-import { digestFixtureCode, readTexts } from './fixtures.ts';
+import { type BrowserData, digestFixtureCode, readTexts } from './fixtures.ts';
 
 // `importFrom` can't load from a folder with a % in its name.
 const checkout = copyCheckout({ name: 'stored-data-' });
@@ -39,15 +46,27 @@ export async function openProgress(fixture: string) {
   const progress = await importFrom<typeof Progress>(checkout, 'workspace/progress/progress.js');
   const shown = await importFrom<typeof Shown>(checkout, 'workspace/progress/shown.js');
   const kept = await importFrom<typeof Kept>(checkout, 'workspace/progress/kept-attempts.js');
+  const { whoseCode } = await importFrom<typeof Whose>(
+    checkout,
+    'workspace/progress/whose-code.js',
+  );
   const current = progress.currentExercise();
   return {
     current: current?.id,
     green: [...progress.greenExercises()],
     hintsShown: current && shown.countShown(current, 'true-outcome'),
     kept: kept
-      .keptAttempts([findExercise('00')])
-      .map(({ number, path }) => [number, digestFixtureCode(readFileSync(path))]),
+      .keptAttempts([findExercise('00'), findExercise('01')])
+      .map((copy) => [copy.number, digestFixtureCode(readFileSync(copy.path)), whoseCode(copy)]),
   };
+}
+
+/** The folder of the hand-out that an instructor has made last. */
+export async function openLastHandOut(fixture: string) {
+  unpack(readTexts(fixture));
+  return (
+    await importFrom<typeof HandOut>(checkout, 'workspace/exercises/hand-out.js')
+  ).lastHandOut();
 }
 
 /** What `npm run replay` shows in a checkout that has these files. */
@@ -87,6 +106,28 @@ export async function openRoom(fixture: string, now: Date) {
       const { name, points, at, askedAt } = person;
       return { name, points, stuckAt: at?.id, needsHelp: askedAt !== undefined };
     }),
+    bestRuns: day?.bestRuns?.map(({ exercise, caught }) => [exercise, caught?.bugs]),
+  };
+}
+
+/** Starts a room again at `now`, and reports to it with the key in an attendee's browser. Returns the trainer's list. */
+export async function rejoinRoom(fixture: string, { localStorage }: BrowserData, now: Date) {
+  const files = readTexts(fixture);
+  const stored: StoredDay = JSON.parse(files['.kata/own-day.json']!);
+  const place: Place.RoomAddress = JSON.parse(files['.kata/own-room.json']!);
+  const plan = planDay({ agenda: stored.decided.agenda });
+  const day = new Day(plan, () => now.getTime(), resumeDay(plan, stored, now.getTime()));
+  const room = await serveRoom({ ...place, address: HERE, ports: [0, 0], day });
+  onTestFinished(() => room.close());
+  const [name, key] = JSON.parse(localStorage[`room:/${place.word}`]!);
+  const reply = await fetch(room.room, {
+    method: 'POST',
+    body: JSON.stringify({ name, key, verdicts: {} }),
+  });
+  const desk = (await (await fetch(`${room.desk}/overview`)).json()) as Desk;
+  return {
+    knownAs: ((await reply.json()) as RoomAnswer).name,
+    people: desk.people.map((seat) => seat.name).toSorted(),
   };
 }
 
@@ -111,10 +152,13 @@ export async function openCollection(fixture: string, folder: string) {
 
 /** Grades an assignment again. `recorded` has the marks that its record knew before that. */
 export async function regradeAssignment(fixture: string, folder: string) {
-  unpack(readTexts(fixture));
+  const stored = readTexts(fixture);
+  unpack(stored);
+  onTestFinished(() => remove(join(checkout.root, folder)));
   const { marks, lastRun } = readRecord(join(checkout.root, folder, 'results/record.json'));
   // Otherwise, a run that writes no upload would go unnoticed.
-  remove(join(checkout.root, folder, 'results/upload.csv'));
+  const upload = `${folder}/results/upload.csv`;
+  remove(join(checkout.root, upload));
   const { exitCode } = await checkout.told('grade', `${folder}/assignment.txt`);
   return {
     exitCode,
@@ -129,7 +173,23 @@ export async function regradeAssignment(fixture: string, folder: string) {
       'score',
       'comment',
     ]),
-    upload: readColumns(`${folder}/results/upload.csv`, ['Student', lastRun?.column ?? '']),
+    upload: readColumns(upload, ['Student', lastRun?.column ?? '']),
+    isSameUpload: checkout.read(upload) === stored[upload],
+  };
+}
+
+/** Grades a class for the first time: it has an assignment's hand-ins and its list, but nothing that `grade` has written. */
+export async function gradeAfresh(fixture: string, folder: string) {
+  const fresh = `new-${folder}`;
+  const given = Object.entries(readTexts(fixture)).filter(
+    ([path]) => path.startsWith(`${folder}/`) && !/\/(?:results|marks)\b/.test(path),
+  );
+  unpack(Object.fromEntries(given.map(([path, text]) => [`new-${path}`, text])));
+  const { exitCode } = await checkout.told('grade', `${fresh}/assignment.txt`);
+  return {
+    exitCode,
+    questions: readColumns(`${fresh}/marks.csv`, ['question']).flat().filter(Boolean),
+    uploadText: checkout.read(fresh, 'results/upload.csv'),
   };
 }
 

@@ -36,6 +36,14 @@ export async function openLabLink(hash: string) {
   return { exercise: entry.id, stage, question: question?.id, chosen, notice };
 }
 
+/** A run of an outage that somebody has played by hand. */
+export async function openOutageLink(hash: string) {
+  const { entry, stage, path } = findPlace(hash);
+  const link = await decodeLink(path ?? '');
+  if (typeof link === 'string') throw new Error(`The link isn't readable: ${link}.`);
+  return { exercise: entry.id, stage, moves: link.route?.path };
+}
+
 export function openBreakItLink(hash: string) {
   const { entry, stage, path } = findPlace(hash);
   return { exercise: entry.id, stage, ...parseGamePath(path) };

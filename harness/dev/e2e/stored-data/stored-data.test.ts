@@ -1,10 +1,13 @@
 // The guard of the promise that stored data opens in every later release. README.md says how to add a row.
 import { describe, expect, test } from 'vitest';
 import { EARLIER_RELEASES, OUTAGE_LINKS, PAXOS_LINK } from './earlier-releases.ts';
-import { readFixture, readTexts } from './fixtures.ts';
+import { readBrowserData, readFixture, readTexts } from './fixtures.ts';
 import { openStoredDownload, openStorage } from './open-browser-work.ts';
 import {
+  gradeAfresh,
   regradeAssignment,
+  rejoinRoom,
+  openLastHandOut,
   openCollection,
   openProgress,
   openRoom,
@@ -12,7 +15,13 @@ import {
   takeOverQuestions,
 } from './open-files.ts';
 import { openKeptRun } from './open-kept-run.ts';
-import { openBreakItLink, openCatchLink, openLabLink, openSharedLink } from './open-links.ts';
+import {
+  openBreakItLink,
+  openCatchLink,
+  openLabLink,
+  openOutageLink,
+  openSharedLink,
+} from './open-links.ts';
 
 type Row = readonly [what: string, open: () => unknown, contents: unknown];
 
@@ -34,11 +43,32 @@ const FAILURE = {
   hasItsRun: true,
 };
 
+/** The progress of the visitor in the recordings. */
+const TICKS = {
+  lessonsRead: ['06', '13'],
+  brokenRules: ['vote-only-once'],
+  labAnswers: ['reverse'],
+  outagesCaused: [],
+  bestRun: { bugs: 5, rows: 1, hash: LINKS['catchTheBugs'] },
+  caughtBugs: [
+    'sends its promise to all acceptors',
+    'replies with its old promise',
+    'reports an empty proposal if it accepted nothing',
+    'asks the first majority only',
+    'counts half as a majority',
+  ],
+};
+
+const ATTEMPTS_IN_TERMINAL = {
+  [`${QUORUM}/majority-quorum.ts`]: CODE.wrongQuorum,
+  [`${CLOCK}/lamport-clock.ts`]: CODE.clock,
+};
+
 const OF_0_15_0: readonly Row[] = [
   [
     "an attendee's progress",
     () => openProgress('0.15.0/checkout.json'),
-    { current: QUORUM, green: [CLOCK], hintsShown: 1, kept: [['001', CODE.quorum]] },
+    { current: QUORUM, green: [CLOCK], hintsShown: 1, kept: [['001', CODE.quorum, 'your code']] },
   ],
   ['the last failure', () => replayFailure(CHECKOUT), FAILURE],
   [
@@ -49,7 +79,7 @@ const OF_0_15_0: readonly Row[] = [
   ],
   [
     "a browser's storage",
-    () => openStorage('0.15.0/local-storage.json'),
+    () => openStorage({ localStorage: readTexts('0.15.0/local-storage.json') }),
     {
       work: [
         {
@@ -59,17 +89,7 @@ const OF_0_15_0: readonly Row[] = [
         },
         { code: CODE.clock, versions: [], score: { points: 100, isGreen: true } },
       ],
-      lessonsRead: ['06', '13'],
-      brokenRules: ['vote-only-once'],
-      labAnswers: ['reverse'],
-      bestRun: { bugs: 5, rows: 1, hash: LINKS['catchTheBugs'] },
-      caughtBugs: [
-        'sends its promise to all acceptors',
-        'replies with its old promise',
-        'reports an empty proposal if it accepted nothing',
-        'asks the first majority only',
-        'counts half as a majority',
-      ],
+      ...TICKS,
     },
   ],
   [
@@ -81,10 +101,14 @@ const OF_0_15_0: readonly Row[] = [
         { code: CODE.wrongQuorum, versions: [], score: undefined },
         { code: CODE.clock, versions: [], score: undefined },
       ],
-      inTerminal: {
-        [`${QUORUM}/majority-quorum.ts`]: CODE.wrongQuorum,
-        [`${CLOCK}/lamport-clock.ts`]: CODE.clock,
+      ticks: {
+        lessonsRead: [],
+        brokenRules: [],
+        labAnswers: [],
+        outagesCaused: [],
+        caughtBugs: [],
       },
+      inTerminal: ATTEMPTS_IN_TERMINAL,
     },
   ],
   ['a link to code', () => openSharedLink(LINKS['code']!), { exercise: CLOCK, code: CODE.clock }],
@@ -207,6 +231,7 @@ const OF_0_15_0: readonly Row[] = [
         ['Diaz, Cleo', '90'],
         ['Roy, Dan', '0'],
       ],
+      isSameUpload: true,
     },
   ],
   [
@@ -241,6 +266,199 @@ const OF_0_15_0: readonly Row[] = [
       "shop.pay('tea') at 0 ms",
       '1st message billing→shop: lost',
     ],
+  ],
+];
+
+const LINKS_OF_0_16_0 = readTexts('0.16.0/links.json');
+const ASSIGNMENTS = '0.16.0/assignments.json';
+const DURING_THE_DAY = new Date('2027-01-09T17:12Z');
+const SECOND_COLLECTION = '.kata/room/2027-01-09T17-09-13';
+
+const WORK_WITH_VERSIONS = [
+  {
+    code: CODE.wrongQuorum,
+    versions: [CODE.idea, CODE.quorum],
+    score: expect.objectContaining({ points: 10, isGreen: false }),
+  },
+  {
+    code: CODE.clock,
+    versions: [CODE.clock],
+    score: expect.objectContaining({ points: 100, isGreen: true }),
+  },
+];
+
+const OF_0_16_0: readonly Row[] = [
+  [
+    "an attendee's progress, with code from elsewhere",
+    () => openProgress('0.16.0/checkout.json'),
+    {
+      current: QUORUM,
+      green: [CLOCK],
+      hintsShown: 1,
+      kept: [
+        ['001', CODE.clock, 'code from elsewhere'],
+        ['002', CODE.quorum, 'your code'],
+      ],
+    },
+  ],
+  [
+    'the note of the last hand-out',
+    () => openLastHandOut('0.16.0/checkout.json'),
+    '/home/ada/for-class',
+  ],
+  ['the last failure', () => replayFailure(readTexts('0.16.0/checkout.json')), FAILURE],
+  [
+    "a browser's storage with its versions",
+    () => openStorage(readBrowserData('0.16.0/browser.json')),
+    { work: WORK_WITH_VERSIONS, ...TICKS, outagesCaused: ['chatgpt'] },
+  ],
+  [
+    'the ZIP of "Download all" with its versions',
+    () => openStoredDownload('0.16.0/my-kata.zip'),
+    {
+      inBrowser: WORK_WITH_VERSIONS,
+      ticks: { ...TICKS, outagesCaused: ['chatgpt'] },
+      inTerminal: ATTEMPTS_IN_TERMINAL,
+    },
+  ],
+  [
+    'a link to code',
+    () => openSharedLink(LINKS_OF_0_16_0['code']!),
+    { exercise: CLOCK, code: CODE.clock },
+  ],
+  [
+    'a link to a broken guarantee',
+    () => openSharedLink(LINKS_OF_0_16_0['failure']!),
+    { exercise: QUORUM, code: CODE.wrongQuorum, guarantee: 'majority' },
+  ],
+  [
+    'a link to a run of an outage',
+    () => openOutageLink(LINKS_OF_0_16_0['outage']!),
+    {
+      exercise: 'chatgpt',
+      stage: 'break',
+      moves: [
+        'anna → app: open',
+        'anna closes the page',
+        'anna → app: close',
+        'ben → app: open',
+        "app → redis: get anna's titles",
+        "redis → app: anna's titles",
+      ],
+    },
+  ],
+  [
+    "a room's day with a contest and a namesake",
+    () => openRoom('0.16.0/room.json', DURING_THE_DAY),
+    {
+      address: {
+        word: 'a5txmc',
+        secret: '9fc6eaec23808702c00774ff39c901d7',
+        ports: [44165, 34615],
+        host: '127.0.0.1:44165',
+      },
+      agenda: 'first-session',
+      stop: `${QUORUM}/write`,
+      taught: [QUORUM],
+      timerMs: 840_000,
+      collectsIn: `/home/ada/kata/${SECOND_COLLECTION}`,
+      names: ['Ada', 'Bob', 'Ada 2'],
+      progress: [
+        { name: 'Ada', points: { [QUORUM]: 100 }, needsHelp: false },
+        { name: 'Bob', points: { [QUORUM]: 10 }, needsHelp: true, stuckAt: 'majority' },
+        { name: 'Ada 2', points: { [QUORUM]: 0 }, needsHelp: false, stuckAt: 'majority' },
+      ],
+      bestRuns: [['05-single-value-paxos', 5]],
+    },
+  ],
+  [
+    "the room for an attendee's stored key",
+    () =>
+      rejoinRoom('0.16.0/room.json', readBrowserData('0.16.0/room-browser.json'), DURING_THE_DAY),
+    { knownAs: 'Bob', people: ['Ada', 'Ada 2', 'Bob'] },
+  ],
+  [
+    "a room's collection",
+    () => openCollection('0.16.0/room.json', SECOND_COLLECTION),
+    {
+      taught: [QUORUM],
+      handedIn: [['Ada', 'p01-ada', { [QUORUM]: 100 }]],
+      absent: [
+        ['Bob', { [QUORUM]: 10 }],
+        ['Ada 2', { [QUORUM]: 0 }],
+      ],
+      graded: [
+        ['Ada', 100],
+        ['Bob', 'not handed in'],
+        ['Ada 2', 'not handed in'],
+      ],
+    },
+  ],
+  [
+    "an assignment's folder with a correction, penalties and answers",
+    () => regradeAssignment(ASSIGNMENTS, 'week-1'),
+    {
+      exitCode: 0,
+      // The first two are from the run before the decisions.
+      recorded: [
+        ['101', 110],
+        ['103', 200],
+        ['101', 185],
+        ['102', 200],
+        ['103', 185],
+        ['104', 100],
+      ],
+      column: 'Week 1 (501)',
+      decisions: [
+        ['Lee, Ada', '85', '', '', 'Only step 1 is wrong, and it’s a small slip.'],
+        ['Lee, Ada', '', '', '', ''],
+        ['Kim, Bob', 'B', '', '', ''],
+        ['Kim, Bob', '', '', '', ''],
+        ['Diaz, Cleo', '', '10', '', 'Two days late.'],
+        ['Diaz, Cleo', '', '5%', '', ''],
+        ['Roy, Dan', '', '', '', ''],
+        ['Roy, Dan', '', '', '', ''],
+        ['Wu, Eve', '', '', '', ''],
+        ['Wu, Eve', '', '', '', ''],
+        ['Missing exercises', 'A', '', '', ''],
+        ['Late policy', 'A', '', '', ''],
+      ],
+      // Eve's mark was entered in Canvas by hand.
+      upload: [
+        ['Points Possible', '200'],
+        ['Lee, Ada', '185'],
+        ['Kim, Bob', '200'],
+        ['Diaz, Cleo', '185'],
+        ['Roy, Dan', '100'],
+      ],
+      isSameUpload: true,
+    },
+  ],
+  [
+    "an assignment's folder whose first upload was imported",
+    () => regradeAssignment(ASSIGNMENTS, 'week-3'),
+    {
+      exitCode: 0,
+      recorded: [
+        ['101', 100],
+        ['102', 100],
+      ],
+      column: 'Week 3 (503)',
+      decisions: [
+        ['Lee, Ada', '', '', '', ''],
+        ['Kim, Bob', '', '', '', ''],
+      ],
+      upload: [
+        ['Points Possible', '100'],
+        ['Kim, Bob', '100'],
+      ],
+      isSameUpload: true,
+    },
+  ],
+  [
+    'a class that has handed in everything on time',
+    () => gradeAfresh(ASSIGNMENTS, 'week-2'),
+    { exitCode: 0, questions: [], uploadText: readTexts(ASSIGNMENTS)['week-2/results/upload.csv'] },
   ],
 ];
 
@@ -292,6 +510,7 @@ const UP_TO_0_14_0: readonly Row[] = [
 ];
 
 describe.each([
+  ['0.16.0', OF_0_16_0],
   ['0.15.0', OF_0_15_0],
   ['earlier releases', UP_TO_0_14_0],
 ])('of %s,', (_, rows) => {
