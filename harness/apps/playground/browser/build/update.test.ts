@@ -312,13 +312,13 @@ describe('outcomes', () => {
     expect(after(clock, ...green, edited('('), unreadable).effects).toContainEqual(score(0, false));
   });
 
-  test('the room hears about exercises, but not about outages', () => {
+  test('the room hears about exercises and outages', () => {
     const attempt = { exercise: clock.id, verdicts: { ticks: 'holds' }, story: '', code: stub };
     expect(after(clock, judged('ticks', 'holds')).effects).toContainEqual({
       kind: 'tell room',
       attempt: { ...attempt, points: 10 },
     });
-    expect(after(outage, checked('holds')).kinds).not.toContain('tell room');
+    expect(after(outage, checked('holds')).kinds).toContain('tell room');
   });
 
   test('another exercise begins without what was known about this one', () => {

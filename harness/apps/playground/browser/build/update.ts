@@ -272,8 +272,7 @@ function receive(state: State, report: ThreadMessage, word: string): Update {
   const [next, ...effects] = record(state, report);
   // Half-typed code has no verdict, so the room keeps the last one.
   const isNews = report.kind === 'judged' || paneOf(next) === 'trouble';
-  // A room has no clock for outages, and doesn't know them.
-  if (isNews && exercise.outage === undefined) effects.push(tellRoom(next));
+  if (isNews) effects.push(tellRoom(next));
   return [next, ...effects, ...show];
 }
 
