@@ -12,7 +12,7 @@ export function markMilestone(id: string, milestone: Milestone): void {
   announceProgress();
 }
 
-function hasReached(id: string, milestone: Milestone): boolean {
+export function hasReached(id: string, milestone: Milestone): boolean {
   return kataStore.get(`${id}:${milestone}`) !== undefined;
 }
 
