@@ -29,6 +29,11 @@ export class SimulatedBrowser {
     vi.stubGlobal('localStorage', Object.setPrototypeOf(entries, methods));
   }
 
+  /** Writes a list of versions as a tab of version 0.16.0 does. */
+  storeList(key: string, versions: readonly CodeVersion[]): void {
+    this.#lists.set(key, versions);
+  }
+
   openTab(): Drafts {
     return new Drafts(openCourseStore('/'), this.#database);
   }
