@@ -4,6 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { LIMITS } from '../../teaching/attempt/limits.ts';
 import { withGroups } from './assignment/groups.ts';
 import { MARKS_TITLES, readMarksTable } from './assignment/marks-table.ts';
+import { RosterIndex } from './roster/roster-index.ts';
 import { readRoster } from './roster/roster.ts';
 import { saveSample } from './sample-files.ts';
 
@@ -120,6 +121,87 @@ test.for([
   ['name,group\nKim, Bob,Red', 'line 2: a row needs a student and their group'],
   ['Bob Kim,2,Red', "unless a header has 'name' and 'group'"],
   ['name,group,team\nBob Kim,A,Red', 'two columns could be the group'],
+  ['group,id,id\nRed,1,2', "two columns are called 'id'"],
+  ['Bob Kim,Łucja Śliwa', "'Łucja Śliwa' is a student, but each member needs a row"],
+  ['name,group\nBob Kim,Red\nŁucja Śliwa,', 'line 3: no group has a second member'],
+  ['Bob Kim,Red\nŁucja Śliwa,ditto', "line 2: write the group's name"],
+  ['Bob Kim,Red\nBob Kim,', 'line 2: Bob Kim is in line 1 too'],
+  ['Bob Kim Red', 'line 1: a row needs a student and their group'],
+  ['Red,Bob Kim', "unless a header has 'name' and 'group'"],
 ])('groups.csv is refused with %j', ([text, why]) => {
   expect(() => groupsIn(saveSample('groups.csv', text!))).toThrow(why);
+});
+
+describe('in a class of four', () => {
+  const four = readRoster(saveSample('list.csv', 'name,id\nAda,1\nBob,2\nCleo,3\nDan,4'));
+  /** For each student, the first letters of those whom their hand-in counts for. */
+  const sharing = (text: string) => {
+    const index = new RosterIndex(withGroups(four, saveSample('groups.csv', text)));
+    return four.students.map(({ name }) =>
+      index
+        .ownersOf({ way: ['class', name], attempts: [] })
+        .flatMap(({ students }) => students.map((it) => it.name[0]))
+        .join(''),
+    );
+  };
+
+  test.for([
+    'name,canvas_user_id,group_name,canvas_group_id\nAda,1,Red,7\nBob,2,Red,7\nCleo,3,,\nEve,5,,',
+    'Ada,Red\nBob,RED.\nCleo,\nDan',
+    'Ada,Red\nBob,Red\nCleo,none\nDan,none',
+    'Ada,Red\nBob,Red\nCleo,N/A\nDan,n/a',
+    'Ada,🦉\nBob,🦉\nCleo,-\nDan,-',
+    'Ada,Team #1\nBob,team-1\nBob,team-1\nTotal,2',
+    'Ada,C\nBob,C\nCleo,C++\nDan,C#',
+    'Ada,1.1\nBob,1.1\nCleo,11',
+  ])('only Ada and Bob share a hand-in with the groups %j', (text) => {
+    expect(sharing(text)).toEqual(['AB', 'AB', 'C', 'D']);
+  });
+});
+
+test.for([
+  'Ada Lee,1001\nname,id\nBob Kim,1002',
+  'Autumn,26\nname,id\nAda Lee,1001\nname,id\nBob Kim,1002',
+  'Ada Lee,98,A,\nPoints Possible,,,10\nStudent,ID,Section,Week 1 (5)\nBob Kim,102,A,',
+  '1. Ada Lee\n2. Bob Kim',
+  '- Ada Lee\n- Bob Kim',
+  'Ada Lee (1001)\nBob Kim 1002',
+  'Ada Lee <al@example.org>\nBob Kim <bk@example.org>',
+])('the list %j has two students, each of whom gets their hand-in', (text) => {
+  const list = readRoster(saveSample('list.csv', text));
+  const ownersOf = (name: string) =>
+    new RosterIndex(list).ownersOf({ way: ['class', name], attempts: [] });
+  expect(['ada-lee', 'bob-kim'].flatMap(ownersOf)).toEqual(
+    list.students.map((student) => ({ students: [student] })),
+  );
+});
+
+test("a student number never stands in for Canvas's id, and 'not late' isn't late", () => {
+  const text = 'Student,ID,SIS User ID,Section,Status\nAda,,102,A,not late\nBob,102,7,A,late';
+  expect(readRoster(saveSample('list.csv', text)).students).toMatchObject([
+    { id: '', isLate: false },
+    { id: '102', isLate: true },
+  ]);
+});
+
+test.for([
+  ['| name | id |\n| Ada | 1 |', "line 1: '| name | id |' seems to be several cells"],
+  ['name,id\nAda Lee;1\nBob Kim,2', "line 2: 'Ada Lee;1' seems to be several cells"],
+  ['name,id\n1,Ada Lee', "the name '1' and the id 'Ada Lee' seem to be swapped"],
+  ['Student,ID,Section,Week 1 (5)\nLee, Ada,101,A,', "'Ada' is none of Canvas's ids"],
+  [
+    'ID,Vollständiger Name,Bewertung,Zuletzt geändert (Bewertung)\nTeilnehmer/in1,Ada,,-\nTeilnehmer/in2,Bob,"9,00","Dienstag, 2. Dezember 2025, 10:37"',
+    "is Moodle's worksheet in another language",
+  ],
+  [
+    'Identifiant;Nom complet;Note;Dernière modification (note)\nParticipant1;Ada;;-',
+    "is Moodle's worksheet in another language",
+  ],
+])('list.csv is refused with %j', ([text, why]) => {
+  expect(() => readRoster(saveSample('list.csv', text!))).toThrow(why);
+});
+
+test("a typed list isn't taken for Moodle's because of its ids and brackets", () => {
+  const text = 'id,name,mark (exam)\nstu1,Ada,-\nstu2,Bob,9.50';
+  expect(readRoster(saveSample('list.csv', text)).students).toHaveLength(2);
 });

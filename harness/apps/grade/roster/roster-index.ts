@@ -23,13 +23,15 @@ export class RosterIndex {
   readonly #byId = new Map<string, Student>();
   readonly #byName = new Map<string, Set<Owner>>();
   readonly #groups = new Map<string, { students: Student[]; group: string }>();
+  /** A file's name may lack the signs that tell the groups `C` and `C++` apart. */
+  readonly #groupsByLetters: ReadonlyMap<string, readonly Owner[]>;
 
   constructor({ platform, students, teams }: Roster) {
     this.#handsInAsGroups = teams !== undefined;
     this.#platform = platform;
     this.#students = students;
     for (const student of students) {
-      const { id, name, aliases, group } = student;
+      const { id, name, aliases } = student;
       if (id) this.#byId.set(id, student);
       const owner = { students: [student] };
       // One or two digits in a file's name are more likely an exercise's.
@@ -37,11 +39,10 @@ export class RosterIndex {
         .map((it) => plainSpellingOf(it.replace(/@.*/, '')))
         .filter((it) => !/^\d{0,2}$/.test(it));
       for (const key of [...spellingsOf(name), ...logins]) this.#add(key, owner);
-      if (plainSpellingOf(group) === '') continue;
-      const team = this.#groups.get(plainSpellingOf(group)) ?? { students: [], group };
-      team.students.push(student);
-      this.#groups.set(plainSpellingOf(group), team);
     }
+    for (const [key, members] of Map.groupBy(students, ({ group }) => groupKeyOf(group)))
+      if (key !== '') this.#groups.set(key, { students: members, group: members[0]!.group });
+    this.#groupsByLetters = Map.groupBy(this.#groups.values(), (it) => plainSpellingOf(it.group));
   }
 
   /**
@@ -58,7 +59,9 @@ export class RosterIndex {
   }
 
   groupCalled(name = ''): Owner | undefined {
-    return this.#groups.get(plainSpellingOf(name));
+    const letters = plainSpellingOf(name);
+    const [alike, another] = (letters && this.#groupsByLetters.get(letters)) || [];
+    return this.#groups.get(groupKeyOf(name)) ?? (another ? undefined : alike);
   }
 
   #findOwners({ way, name, upload, submitter }: Work): readonly Owner[] {
@@ -100,8 +103,8 @@ export class RosterIndex {
     for (const start of words.keys())
       for (let end = words.length; end > Math.max(start, covered); end--) {
         const key = words.slice(start, end).join('');
-        const team = /\D/.test(key) ? this.#groups.get(key) : undefined;
-        const owners = [...(this.#byName.get(key) ?? (team ? [team] : []))];
+        const teams = /\D/.test(key) ? this.#groupsByLetters.get(key) : undefined;
+        const owners = [...(this.#byName.get(key) ?? teams ?? [])];
         if (owners.length === 0) continue;
         hits.push(owners);
         covered = end;
@@ -125,6 +128,13 @@ export function isSameName(one: string, other: string): boolean {
 function spellingsOf(name: string): readonly string[] {
   const words = wordsIn(name);
   return words.map((_, i) => [...words.slice(i), ...words.slice(0, i)].join(''));
+}
+
+/** `RED` and `Red.` are one group, but `1.1` and `11` are two, and so are `C` and `C++`. */
+export function groupKeyOf(group: string): string {
+  const signs = group.match(/[\p{So}+*]|#(?! ?\d)/gu) ?? [];
+  const numbers = group.match(/\d+/g) ?? [];
+  return [plainSpellingOf(group), ...numbers, ...signs].join(' ').trim();
 }
 
 function plainSpellingOf(name: string): string {

@@ -49,9 +49,17 @@ export function readRoster(file: string): Roster {
   const header = findHeader(all, countTitles);
   const titles = header?.cells ?? [];
   const platform = platformOf(titles);
-  const skipped = all.filter((row) => row.line < (header?.line ?? 0) || isSum(row));
-  const rows = all.filter((row) => row !== header && !skipped.includes(row));
-  const points = rows.find(({ cells }) => indexOfTitle(cells, 'Points Possible') >= 0);
+  if (!platform && isTranslatedWorksheet(all))
+    throw new UserError(
+      `${file} is Moodle's worksheet in another language than English, so we can't tell who was late, or make an upload that Moodle accepts.`,
+      'switch your language in Moodle to English, download the worksheet again, and keep English for the import. To go without an upload, keep only the columns of names and ids',
+    );
+  const points = all.find(({ cells }) => indexOfTitle(cells, 'Points Possible') >= 0);
+  const headings = header ? headingsAbove(header, all, platform) : [];
+  const skipped = all.filter((row) => row !== points && (headings.includes(row) || isSum(row)));
+  // Two lists that were pasted together have two headers.
+  const isHeader = ({ cells }: SheetRow) => header && cells.join() === titles.join();
+  const rows = all.filter((row) => !isHeader(row) && !skipped.includes(row));
   for (const role of ['name', 'first name', 'last name', 'id'] as const) {
     const [one, other] = titles.filter((title) => roleOf(title) === role);
     if (header && other)
@@ -78,6 +86,8 @@ export function readRoster(file: string): Roster {
       continue;
     }
     if (student.name === '') throw wrong(row.line, 'it has no name');
+    const slip = findSlip(student, platform);
+    if (slip) throw wrong(row.line, slip);
     if (/\?[?\p{L}]/u.test(student.name))
       throw wrong(
         row.line,
@@ -129,13 +139,54 @@ function countTitles(cells: readonly string[]): number {
   return cells.some((cell) => NAMING.has(roleOf(cell))) ? cells.filter(roleOf).length : 0;
 }
 
+/** Sorting a whole sheet moves students above the header too. Their ids look like those of the others. */
+function headingsAbove(
+  header: SavedRow,
+  all: readonly SavedRow[],
+  platform: Roster['platform'],
+): readonly SavedRow[] {
+  // A platform's ids differ in length.
+  const shapes = all.map((row) =>
+    studentIn(row, header.cells, platform).id.replaceAll(platform ? /\d+/g : /\d/g, '0'),
+  );
+  const isStudent = (row: SavedRow, at: number) =>
+    row.cells.filter(Boolean).length > 1 &&
+    shapes.some((shape, other) => other !== at && shape === shapes[at] && shape.includes('0'));
+  return all.filter((row, at) => row.line < header.line && !isStudent(row, at));
+}
+
+/** Why a row's cells can't be what their titles say. Undefined if they can. */
+function findSlip({ name, id }: Student, platform: Roster['platform']): string | undefined {
+  // What students call themselves on a platform is up to them.
+  if (!platform && /[|;]/.test(name))
+    return `'${name}' seems to be several cells, so put commas between the cells of every line`;
+  if (platform === 'Canvas' && /^\D+$/.test(id))
+    return `'${id}' is none of Canvas's ids (a name with a comma needs quotes)`;
+  if (/^\d+$/.test(name) && /^\D+ \D+$/.test(id))
+    return `the name '${name}' and the id '${id}' seem to be swapped`;
+  return undefined;
+}
+
+/**
+ * Moodle translates every title, but in any language, each row begins with a word such as "Participant" and a number,
+ * and a column such as "Last modified (grade)" has a date or a dash.
+ */
+function isTranslatedWorksheet([header, ...rows]: readonly SheetRow[]): boolean {
+  if (!header || rows.length === 0 || indexOfTitle(header.cells, 'Identifier') >= 0) return false;
+  const words = new Set(rows.map(({ cells }) => /^(\D{2,})\d+$/.exec(cells[0] ?? '')?.[1]));
+  const isModified = (title: string, at: number) =>
+    /[(（]\D+[)）]$/.test(title) &&
+    rows.every(({ cells }) => /-$|\d{4}\D.*\d[:.]\d\d/.test(cells[at] ?? ''));
+  return words.size === 1 && !words.has(undefined) && header.cells.some(isModified);
+}
+
 /** Canvas lists the account with which teachers try out their course. A person of that name would have a student number. */
 function isTestStudent({ name, cells }: Student, titles: readonly string[]): boolean {
   return /^(Student, Test|Test Student)$/.test(name) && !cells[indexOfTitle(titles, 'SIS User ID')];
 }
 
 /** A word such as "Total", with nothing but numbers beside it, or a number of students. */
-function isSum({ cells }: SheetRow): boolean {
+export function isSum({ cells }: SheetRow): boolean {
   return /^\P{L}*(?:(?:grand )?totals?|sum|average|summe|gesamt)\P{L}*(?:\d students?\s*)?$/iu.test(
     cells.join(' '),
   );
@@ -162,12 +213,18 @@ function platformOf(titles: readonly string[]): Roster['platform'] {
   return isCanvas && has('ID') && has('Section') ? 'Canvas' : undefined;
 }
 
-/** Reads a line of a list without columns: `Ada Lee`, `Lee, Ada` or `Ada Lee, 20231001`. */
+/**
+ * Reads a line of a list without columns: `Ada Lee`, `Lee, Ada` or `Ada Lee, 20231001`. In `1. Ada Lee` or
+ * `Ada Lee <ada@example.org>`, each part is an alias, so that a hand-in needn't be named after the whole line.
+ */
 function plainStudent(row: SavedRow): Student {
   const cells = row.cells.filter(Boolean).map(idIn);
   const id = (cells.length > 1 && cells.findLast((cell) => /[\d@]/.test(cell))) || '';
   const name = cells.filter((cell) => cell !== id).join(', ');
-  return { ...row, name, id, group: '', aliases: [id], isLate: false, isDraft: false };
+  const [, bare = name, ...more] =
+    /^(?:\d+[.)] )?(\D+?)(?: [(<]?(\w*\d{3,}|\S+@[^\s)>]+)[)>]?)?$/.exec(name) ?? [];
+  const aliases = [id, ...[bare, ...more].filter((it) => it && it !== name)];
+  return { ...row, name, id, group: '', aliases, isLate: false, isDraft: false };
 }
 
 /** Reads a row of a table whose header has these titles. */
@@ -178,8 +235,7 @@ export function studentIn(
 ): Student {
   const under = (...roles: readonly ColumnRole[]) =>
     roles.flatMap((role) => row.cells.filter((it, i) => it && roleOf(titles[i] ?? '') === role));
-  const ids =
-    platform === 'GitHub' ? under('GitHub login') : under('id', 'identifier', 'number or login');
+  const ids = under(...ID_COLUMNS[platform ?? 'plain']);
   const id = idIn(ids[0] ?? '');
   const [fullName] = platform === 'GitHub' ? under('identifier') : under('name');
   const [lastName] = under('last name', 'name');
@@ -193,12 +249,19 @@ export function studentIn(
     id: platform === 'Moodle' ? id.replace(/^\D+/, '') : id,
     group: under('group')[0] ?? '',
     aliases: [id, ...under('number or login').map(idIn)],
-    isLate: under('status').some((status) => /\blate\b/i.test(status)),
+    isLate: under('status').some((status) => /(?<!\bnot )\blate\b/i.test(status)),
     isDraft: under('status').some((status) => /^draft\b/i.test(status)),
     awaitsMark:
       platform === 'Moodle' && !hasMark && under('status').some((it) => /^submitted\b/i.test(it)),
   };
 }
 
+/** An importer only knows its platform's own ids, and would take a student number for somebody else's. */
+const ID_COLUMNS = {
+  Canvas: ['id'],
+  Moodle: ['identifier'],
+  GitHub: ['GitHub login'],
+  plain: ['id', 'identifier', 'number or login'],
+} as const;
 const NAMING = new Set<ColumnRole | undefined>(['name', 'last name', 'identifier', 'GitHub login']);
 const NEXT = 'mend that list (name, id, group), and run this again';
