@@ -30,7 +30,7 @@ export async function findHandIns({
   const isOneUpload = options.gradescope !== undefined && typed.length === 1 && !earlier && !roster;
   const found = await (earlier
     ? checkoutsAmong([])
-    : checkoutsAmong(typed, roster, { answers: decisions.answers, isOneUpload }));
+    : checkoutsAmong(typed, roster, { ...decisions, isOneUpload }));
   const isForOne = formatsIn(options).length > 0;
   // A copy that somebody keeps in their checkout is no second person.
   const isOneCheckout = typed.length === 1 && found.checkouts[0]?.checkout === typed[0];
