@@ -1,5 +1,5 @@
-import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { existsSync, globSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { basename, join, sep } from 'node:path';
 import { beforeEach, describe, expect, test } from 'vitest';
 import { findExercise } from '../../workspace/exercises/catalog.ts';
 import { unwrittenStub } from '../../workspace/exercises/stub-in-git.ts';
@@ -9,6 +9,7 @@ import { checkoutsIn } from '../grade/hand-ins/checkouts.ts';
 import { Attempts } from './attempts.ts';
 import { type CodeFiles, digestFiles, findHandInState, packFiles } from './hand-in.ts';
 import { digestOfKey } from './names.ts';
+import type { StoredProgress } from './progress.ts';
 import type { RoomReport } from './report.ts';
 import { type Person, Room } from './room.ts';
 
@@ -16,15 +17,17 @@ const [quorum, clock] = [findExercise('00'), findExercise('01')];
 const day = { now: () => 0, workingMs: 0, exercise: quorum.id, taught: [] };
 
 let folder: string;
+let stored: readonly StoredProgress[];
 let room: Room;
 let attempts: Attempts;
 beforeEach(() => {
   folder = makeTemporaryFolder();
+  stored = [];
   startRoom();
 });
 
 function startRoom(): void {
-  room = new Room([quorum, clock], day);
+  room = new Room([quorum, clock], day, undefined, { stored, store: (all) => (stored = all) });
   attempts = new Attempts(room, folder);
 }
 
@@ -45,9 +48,9 @@ function handIn(name: string, code: CodeFiles, more: Partial<RoomReport> = {}): 
 }
 
 /** What the screen of a laptop with this code says. */
-function stateOf(code: CodeFiles): string {
-  const sent = { digests: digestFiles(code) };
-  const held = attempts.heldOf({ who: digestOfKey('key'), report: sent } as Person);
+function stateOf(code: CodeFiles, key = 'key'): string {
+  const sent = { key, digests: digestFiles(code) };
+  const held = attempts.heldOf({ who: room.idOf(digestOfKey(key)), report: sent } as Person);
   return findHandInState({ collects: true, held }, () => code).kind;
 }
 
@@ -164,6 +167,74 @@ describe('a name', () => {
       expect(await listGraded()).toEqual([name]);
     },
   );
+});
+
+describe('somebody who has joined twice, and is merged,', () => {
+  const second = { [quorum.id]: 'const size = 2;' };
+  const again = { key: 'again' };
+
+  function merge(): void {
+    room.merge(room.person('key')!, digestOfKey('again'));
+    attempts.followMerges();
+  }
+
+  /** The texts of all collected files, by their paths. */
+  function readFiles(): Record<string, string> {
+    const paths = globSync('p*/**/*.ts', { cwd: folder });
+    return Object.fromEntries(
+      paths.map((path) => [path.replaceAll(sep, '/'), readFileSync(join(folder, path), 'utf8')]),
+    );
+  }
+
+  test('is no longer missing, also after a restart and when the old browser is back', async () => {
+    report('Carl', {});
+    handIn('Carl', first, again);
+    expect(await listGraded()).toEqual(['Carl 2', 'Carl']);
+    merge();
+    startRoom();
+    report('Carl', {});
+    expect(attempts.tally()).toEqual({ upToDate: 1, older: [], missing: [] });
+    expect(readRows()).toEqual(['"Carl","p01-carl","",""']);
+    expect(await listGraded()).toEqual(['Carl']);
+    expect(stateOf(first, 'again')).toBe('up to date');
+  });
+
+  test("keeps what each browser has handed in, and neither replaces the other's", async () => {
+    handIn('Carl', { ...first, [clock.id]: 'tick' });
+    handIn('Carl', second, again);
+    merge();
+    expect([stateOf(first), stateOf(second, 'again')]).toEqual(['up to date', 'up to date']);
+    handIn('Carl', { [quorum.id]: 'const size = 3;' });
+    expect(readFiles()).toEqual({
+      [`p02-carl/exercises/${quorum.id}/${quorum.file}`]: 'const size = 2;',
+      'p02-carl/majority-quorum (2).ts': 'const size = 3;',
+      'p02-carl/lamport-clock (2).ts': 'tick',
+    });
+    const { checkouts, leftOut } = await checkoutsIn(folder);
+    expect(checkouts.map(({ name }) => name)).toEqual(['Carl']);
+    const graded = globSync('**/*.ts', { cwd: checkouts[0]!.folder as string });
+    expect(graded.map((path) => basename(path)).toSorted()).toEqual([clock.file, quorum.file]);
+    expect(leftOut.join()).toContain('majority-quorum (2).ts');
+  });
+
+  test('is asked again for code that only the second browser has', () => {
+    handIn('Carl', first);
+    report('Carl', second, again);
+    merge();
+    report('Carl', first);
+    expect([stateOf(second, 'again'), attempts.tally().older]).toEqual(['older', ['Carl']]);
+    handIn('Carl', second, again);
+    expect(Object.values(readFiles()).toSorted()).toEqual(['const size = 1;', 'const size = 2;']);
+  });
+
+  test('has one folder after a crash in the middle of the merge', async () => {
+    handIn('Carl', first);
+    handIn('Carl', second, again);
+    room.merge(room.person('key')!, digestOfKey('again'));
+    startRoom();
+    expect(await listGraded()).toEqual(['Carl']);
+    expect(Object.keys(readFiles())).toHaveLength(2);
+  });
 });
 
 describe('a collection of version 0.15.0', () => {

@@ -1,6 +1,10 @@
 // Stores the attempts that people hand in after the instructor has pressed Collect. Each person gets a folder that
 // `npm run grade` can read. Beside those, room.json lists who has handed in and who hasn't, so that collecting goes on
 // after a crash, and room.csv has everybody's points for a spreadsheet.
+//
+// Somebody who has been merged may hand in from several laptops, and none of those may replace another's files. So the
+// first laptop's files lie in `exercises/`, and the others' beside that, with names such as `paxos (2).ts`. If one of
+// those would earn more points, `npm run grade` asks which counts.
 import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync } from 'node:fs';
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
@@ -19,11 +23,13 @@ import {
   TABLE,
 } from './collection.ts';
 import { digestFiles, digestHandedInFile, listChanged } from './hand-in.ts';
+import { digestOfKey } from './names.ts';
 import type { CollectionTally } from './overview.ts';
 import type { CodeDigests, HandedIn } from './report.ts';
-import { type Person, type Room } from './room.ts';
+import { bestPoints, type Person, type Room } from './room.ts';
 import { compareNames } from './typed-name.ts';
 import { LIMITS } from '../../teaching/attempt/limits.ts';
+import { remove } from '../../base/platform/files.js';
 import { UserError } from '../../base/user-error.js';
 import { visible } from '../../workspace/terminal/visible.ts';
 
@@ -32,10 +38,10 @@ export class Attempts {
   readonly folder: string;
   readonly #room: Room;
   readonly #people: Map<string, Collected>;
-  /** Who hasn't handed in anything, by digest. People stay listed if they leave, or if the room crashes. */
+  /** Who hasn't handed in anything, by id. People stay listed if they leave, or if the room crashes. */
   readonly #absent: Map<string, Absent>;
-  /** The digests of the files in people's folders, by folder, so that a report needn't read them all again. */
-  readonly #digests = new Map<string, CodeDigests>();
+  /** The digests of each laptop's files in people's folders, by folder, so that a report needn't read them all again. */
+  readonly #digests = new Map<string, readonly CodeDigests[]>();
   /** The digests of an exercise's stub and its blank class, by its id. */
   readonly #starts: ReadonlyMap<string, readonly string[]>;
 
@@ -53,6 +59,16 @@ export class Attempts {
     const { people = [], absent = [] } = value ?? {};
     this.#people = new Map(people.map((each) => [each.who, each]));
     this.#absent = new Map(absent.flatMap((each) => (each.who ? [[each.who, each]] : [])));
+    // The room may have crashed in the middle of a merge.
+    this.followMerges();
+  }
+
+  /** Everybody in the lists, including those who have left the room. */
+  get listed(): readonly (Absent & { readonly hasHandedIn: boolean })[] {
+    return [...this.#people.values(), ...this.#absent.values()].map((each) => ({
+      ...each,
+      hasHandedIn: this.#hasFiles(each.who),
+    }));
   }
 
   tally(): CollectionTally {
@@ -64,7 +80,7 @@ export class Attempts {
     for (const each of this.#people.values()) {
       const { name, isDone, tooLong = [] } = each;
       if (tooLong.length > 0) missing.push(`${name} (too long: ${tooLong.join(', ')})`);
-      else if (this.#digestsOf(each) === undefined) missing.push(describe(each));
+      else if (!this.#hasFiles(each.who)) missing.push(describe(each));
       else if (isDone) upToDate++;
       else older.push(name);
     }
@@ -81,13 +97,13 @@ export class Attempts {
    * in which they've started over is left out, because they have nothing newer to hand in there.
    */
   heldOf(person: Person): CodeDigests | undefined {
-    const held = this.#digestsOf(person);
+    const held = this.#findHeld(person);
     return held && omit(held, this.#listStartedOver(person));
   }
 
   /** Brings the lists up to date with somebody's latest report, in which their name or their code may have changed. */
   follow(person: Person): void {
-    const { who, name, report } = person;
+    const { who, name, isAnonymous } = person;
     const known = this.#people.get(who);
     if (known === undefined) {
       const listed = this.#absent.get(who);
@@ -96,9 +112,10 @@ export class Attempts {
       return;
     }
     // Somebody who comes back without a name hasn't corrected it, and the instructor has to know whose files these are.
-    const named = report.name === '' ? known : this.#rename(known, name);
+    const named = isAnonymous ? known : this.#rename(known, name);
     this.#people.set(who, named);
-    const isDone = this.#holdsCodeOf(person, known);
+    const reports = this.#room.reportsOf(who);
+    const isDone = reports.every((report) => this.#holdsCodeOf({ ...person, report }, known));
     // The tests may finish after a hand-in, and their points count as long as they're about the collected code.
     const points = {
       ...known.points,
@@ -117,13 +134,14 @@ export class Attempts {
   save({ files, tooLong }: HandedIn, person: Person): boolean {
     const { who, name, points } = person;
     if (!this.#people.has(who) && this.#people.size >= LIMITS.roomPeople) return false;
-    const known = this.#people.get(who) ?? this.#newcomer(who, name);
+    const laptop = digestOfKey(person.report.key);
+    const known = withLaptops(this.#people.get(who) ?? this.#newcomer(who, name, laptop), [laptop]);
     const startedOver = this.#listStartedOver(person, digestFiles(files));
     this.#digests.delete(known.folder);
     mkdirSync(join(this.folder, known.folder), { recursive: true });
     for (const [id, code] of Object.entries(omit(files, startedOver))) {
       const task = this.#room.tasks.get(id);
-      if (task !== undefined) this.#write(join(known.folder, 'exercises', id, task.file), code);
+      if (task !== undefined) this.#write(pathOf(known, laptop, task), code);
     }
     this.#people.set(who, {
       ...known,
@@ -134,6 +152,14 @@ export class Attempts {
     this.#absent.delete(who);
     this.saveLists();
     return true;
+  }
+
+  /** Makes one entry, with one folder, of the entries of each person whom the room has merged. */
+  followMerges(): void {
+    const stale = [...this.#people.keys(), ...this.#absent.keys()].filter(
+      (who) => this.#room.idOf(who) !== who,
+    );
+    for (const former of stale) this.#merge(this.#room.idOf(former), former);
   }
 
   /** Writes room.json and room.csv. Everybody in the room who has handed in nothing is listed as absent. */
@@ -152,6 +178,49 @@ export class Attempts {
     save(join(this.folder, TABLE), spreadsheet([['name', 'folder', ...ids], ...rows]));
   }
 
+  /** The files are copied before the list changes, and only removed afterwards, so that a crash loses none. */
+  #merge(who: string, former: string): void {
+    const both = [who, former];
+    const absent = both.flatMap((id) => this.#absent.get(id) ?? []);
+    // The later folder stays, because people go on in the browser with which they came last.
+    const [kept, moved] = both
+      .flatMap((id) => this.#people.get(id) ?? [])
+      .toSorted((a, b) => numberOfFolder(b.folder) - numberOfFolder(a.folder));
+    const present = this.#room.everybody.find((each) => each.who === who && !each.isAnonymous);
+    const { name } = present ?? this.#people.get(who) ?? kept ?? (absent[0] as Absent);
+    const merged = kept && (moved ? this.#copyFiles(moved, kept) : kept);
+    for (const all of [this.#people, this.#absent]) for (const id of both) all.delete(id);
+    if (merged === undefined)
+      this.#absent.set(who, { who, name, points: bestPoints(absent.map(({ points }) => points)) });
+    else this.#people.set(who, this.#rename({ ...merged, who, laptops: laptopsOf(merged) }, name));
+    this.saveLists();
+    if (moved) this.#removeFiles(moved);
+  }
+
+  /** Copies the files of one entry into another's folder, and returns the entry that has both. */
+  #copyFiles(from: Collected, to: Collected): Collected {
+    const merged = withLaptops(to, laptopsOf(from));
+    for (const laptop of laptopsOf(from))
+      for (const task of this.#room.tasks.values()) {
+        const code = this.#read(pathOf(from, laptop, task));
+        if (code !== '') this.#write(pathOf(merged, laptop, task), code);
+      }
+    this.#digests.delete(to.folder);
+    const tooLong = [...new Set([from, to].flatMap((each) => each.tooLong ?? []))];
+    return { ...merged, tooLong, points: bestPoints([from.points, to.points]) };
+  }
+
+  /** Removes an entry's files. Its folder only goes if the instructor has put nothing else there. */
+  #removeFiles(entry: Collected): void {
+    for (const laptop of laptopsOf(entry))
+      for (const task of this.#room.tasks.values())
+        remove(join(this.folder, pathOf(entry, laptop, task)));
+    const folder = join(this.folder, entry.folder);
+    const rest = tryToGet(() => readdirSync(folder, { recursive: true, withFileTypes: true }));
+    if (rest?.every((each) => each.isDirectory())) remove(folder);
+    this.#digests.delete(entry.folder);
+  }
+
   /** Whether somebody's folder has their present code. */
   #holdsCodeOf(person: Person, known: Collected): boolean {
     const held = this.heldOf(person);
@@ -167,35 +236,56 @@ export class Attempts {
    * any of their work in it, so it mustn't replace that code or its points.
    */
   #listStartedOver(person: Person, present = person.report.digests ?? {}): readonly string[] {
-    const held = this.#digestsOf(person) ?? {};
+    const held = this.#findHeld(person, present) ?? {};
     const changed = listChanged(present, held).filter((id) => held[id] !== '');
     return changed.filter((id) => this.#starts.get(id)?.includes(present[id] ?? ''));
   }
 
-  #digestsOf({ who }: Pick<Person, 'who'>): CodeDigests | undefined {
+  /** For each exercise, the digest of the collected file that has a laptop's present code, or else of the one that comes nearest. */
+  #findHeld({ who, report }: Person, present = report.digests ?? {}): CodeDigests | undefined {
     const known = this.#people.get(who);
-    if (known === undefined || !existsSync(join(this.folder, known.folder))) return undefined;
-    const held = this.#digests.get(known.folder) ?? this.#digestFolder(known.folder);
-    this.#digests.set(known.folder, held);
-    return known.tooLong?.length || Object.values(held).some(Boolean) ? held : undefined;
+    if (known === undefined || !this.#hasFiles(who)) return undefined;
+    const all = this.#digestsOf(known);
+    const own = all[laptopsOf(known).indexOf(digestOfKey(report.key))];
+    const held = [...this.#room.tasks.keys()].map((id) => {
+      const copies = [own, ...all].flatMap((digests) => digests?.[id] || []);
+      return [id, copies.find((digest) => digest === present[id]) ?? copies[0] ?? ''];
+    });
+    return Object.fromEntries(held);
   }
 
-  #digestFolder(folder: string): CodeDigests {
-    const digests = [...this.#room.tasks.values()].map(({ id, file }) => {
-      const path = join(this.folder, folder, 'exercises', id, file);
-      const code = existsSync(path) ? readFileSync(path, 'utf8') : '';
-      return [id, code.trim() === '' ? '' : digestHandedInFile(code)];
+  #hasFiles(who: string): boolean {
+    const known = this.#people.get(who);
+    if (known === undefined || !existsSync(join(this.folder, known.folder))) return false;
+    return (
+      Boolean(known.tooLong?.length) || this.#digestsOf(known).flatMap(Object.values).some(Boolean)
+    );
+  }
+
+  #digestsOf(known: Collected): readonly CodeDigests[] {
+    const all =
+      this.#digests.get(known.folder) ??
+      laptopsOf(known).map((laptop) => this.#digestFilesOf(known, laptop));
+    this.#digests.set(known.folder, all);
+    return all;
+  }
+
+  #digestFilesOf(known: Collected, laptop: string): CodeDigests {
+    const digests = [...this.#room.tasks.values()].map((task) => {
+      const code = this.#read(pathOf(known, laptop, task));
+      return [task.id, code.trim() === '' ? '' : digestHandedInFile(code)];
     });
     return Object.fromEntries(digests);
   }
 
   /** The entry for a person's first hand-in, with the next free number. */
-  #newcomer(who: string, name: string): Collected {
+  #newcomer(who: string, name: string, laptop: string): Collected {
     // A crash may have left a folder that isn't in the list.
     const found = tryToGet(() => readdirSync(this.folder)) ?? [];
     const listed = [...this.#people.values()].map(({ folder }) => folder);
     const number = Math.max(0, ...[...found, ...listed].map(numberOfFolder)) + 1;
-    return { who, ...this.#label(who, name, number), points: {}, isDone: false };
+    const entry = { who, ...this.#label(who, name, number), points: {}, isDone: false };
+    return laptop === who ? entry : { ...entry, laptops: [laptop] };
   }
 
   /** Gives somebody's entry and their folder the name that they have now. */
@@ -230,10 +320,31 @@ export class Attempts {
     };
   }
 
+  #read(name: string): string {
+    const path = join(this.folder, name);
+    return existsSync(path) ? readFileSync(path, 'utf8') : '';
+  }
+
   /** Writes a file atomically, so that a crash leaves either the old text or the new one. */
   #write(name: string, text: string): void {
     save(join(this.folder, name), text, 'atomic');
   }
+}
+
+function laptopsOf({ who, laptops = [who] }: Collected): readonly string[] {
+  return laptops;
+}
+
+function withLaptops(entry: Collected, more: readonly string[]): Collected {
+  const added = more.filter((laptop) => !laptopsOf(entry).includes(laptop));
+  return added.length === 0 ? entry : { ...entry, laptops: [...laptopsOf(entry), ...added] };
+}
+
+/** Where a laptop's file for an exercise lies in the collection. */
+function pathOf(entry: Collected, laptop: string, { id, file }: Exercise): string {
+  const number = laptopsOf(entry).indexOf(laptop) + 1;
+  if (number === 1) return join(entry.folder, 'exercises', id, file);
+  return join(entry.folder, file.replace(/\.ts$/, ` (${number}).ts`));
 }
 
 function digestStarts(exercise: Exercise): readonly string[] {

@@ -10,7 +10,7 @@ import { tryToGet } from '../../workspace/system/try-to-get.ts';
 
 export type Absent = v.InferOutput<typeof Absent>;
 const Absent = v.object({
-  /** A digest of the person's secret key. The key itself isn't stored, because the folder may be passed on. */
+  /** The person's id, which is a digest of their secret key. The key itself isn't stored, because the folder may be passed on. */
   who: v.optional(v.string(), ''),
   name: v.string(),
   /** The points that their own laptop counted, by exercise. */
@@ -25,6 +25,8 @@ const Collected = v.object({
   isDone: v.optional(v.boolean(), false),
   /** The files that were too long to send when this person last handed in. */
   tooLong: v.optional(readonlyList(v.string())),
+  /** For somebody who has been merged: the ids of the laptops that have handed in, in the order of their files' numbers. */
+  laptops: v.optional(readonlyList(v.string())),
 });
 
 /** The contents of the file `COLLECTION`. */

@@ -3,7 +3,9 @@ import { join } from 'node:path';
 import { STATE_DIR } from '../../workspace/system/paths.js';
 import { Attempts } from './attempts.ts';
 import type { Day } from './day/day.ts';
+import type { MergeEntry } from './overview.ts';
 import type { Room } from './room.ts';
+import { compareNames } from './typed-name.ts';
 
 /**
  * Knows which collection is open. One begins with the first press of Collect, and ends with a night or when the day
@@ -39,6 +41,30 @@ export class Collector {
     attempts.saveLists();
     this.#attempts = attempts;
     this.#day.decide({ collectsIn: attempts.folder });
+  }
+
+  /** Everybody whom the instructor can merge: those in the room, and those who are only left in the collection. */
+  listEntries(): readonly MergeEntry[] {
+    const { listed = [] } = this.attempts ?? {};
+    const handedIn = new Set(listed.filter((each) => each.hasHandedIn).map(({ who }) => who));
+    const names = new Map([...listed, ...this.#room.everybody].map(({ who, name }) => [who, name]));
+    const entries = [...names].map(([who, name]) => ({
+      who,
+      name,
+      isAway: this.#room.reportsOf(who).length === 0,
+      hasHandedIn: handedIn.has(who),
+    }));
+    return entries.toSorted((a, b) => compareNames(a.name, b.name));
+  }
+
+  /** Makes one person of two entries, in the room and in the open collection. Returns false if those aren't two entries. */
+  merge(who: string, other: string): boolean {
+    const entries = this.listEntries();
+    const [kept, merged] = [who, other].map((id) => entries.find((each) => each.who === id));
+    if (kept === undefined || merged === undefined || kept === merged) return false;
+    this.#room.merge(kept, other);
+    this.attempts?.followMerges();
+    return true;
   }
 
   /** A folder that doesn't exist yet, named after the time, such as `2026-05-07T14-30-00`. */

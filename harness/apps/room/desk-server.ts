@@ -4,6 +4,7 @@ import * as v from 'valibot';
 import { HERE } from '../../workspace/system/localhost.ts';
 import { asRouted } from './address.ts';
 import { reviewShownCode } from './code/review-shown-code.ts';
+import type { Collector } from './collector.ts';
 import type { Day } from './day/day.ts';
 import { isDayPosition } from './day/read-position.ts';
 import type { GameRelay } from './game-relay.ts';
@@ -29,12 +30,11 @@ interface DeskServerOptions {
   readonly current: () => {
     readonly secret: string;
     readonly room: Room;
+    readonly collector: Collector;
     readonly games: GameRelay;
   };
   readonly beginAgain: () => void;
   readonly overview: () => Promise<Desk>;
-  readonly collect: () => void;
-  readonly afterMove: () => void;
   readonly asset: (asked: string) => Promise<HttpReply> | undefined;
 }
 
@@ -44,16 +44,14 @@ export function serveDesk({
   current,
   beginAgain,
   overview,
-  collect,
-  afterMove,
   asset,
 }: DeskServerOptions): Promise<Listening> {
   return serveHttp(HERE, [port, 0], async (typed, body, isCrossOrigin) => {
     if (isCrossOrigin && !typed.startsWith('GET ')) return text(403, OTHER_ORIGIN);
-    const { secret, room, games } = current();
+    const { secret, room, collector, games } = current();
     const asked = asRouted(typed, secret);
     const readJson = async (): Promise<unknown> => JSON.parse(await body(MAX_BODY));
-    const readName = async () => v.parse(v.object({ name: v.string() }), await readJson()).name;
+    const readId = async () => v.parse(v.object({ who: v.string() }), await readJson()).who;
     switch (asked) {
       case `GET /${secret}`:
         return replyOrRedirect(PAGES.instructor, typed, asked);
@@ -72,18 +70,24 @@ export function serveDesk({
         if (secret !== current().secret || !isDayPosition(day.plan, position))
           return text(400, NO_POSITION);
         day.take(position);
-        afterMove();
+        collector.attempts?.saveLists();
         return json({});
       }
       case `POST /${secret}/games`:
         return games.pass(await readJson()) ? json({}) : text(400, NO_POSITION);
       case `POST /${secret}/code`:
-        return json(await reviewShownCode(room, await readName()));
+        return json(await reviewShownCode(room, await readId()));
       case `POST /${secret}/helped`:
-        room.helped(await readName());
+        room.helped(await readId());
         return json({});
+      case `GET /${secret}/entries`:
+        return json(collector.listEntries());
+      case `POST /${secret}/merge`: {
+        const { who, other } = v.parse(TwoPeople, await readJson());
+        return collector.merge(who, other) ? json({}) : text(400, NOT_TWO);
+      }
       case `POST /${secret}/collect`:
-        collect();
+        collector.ask();
         return json({});
       case `POST /${secret}/begin-again`:
         beginAgain();
@@ -94,7 +98,10 @@ export function serveDesk({
   });
 }
 
+const TwoPeople = v.object({ who: v.string(), other: v.string() });
+
 /** In bytes. A position with all that Back can undo takes a fraction of it. */
 const MAX_BODY = 256_000;
 const NO_POSITION = "That isn't a place in this room's agenda. Reload the page.";
+const NOT_TWO = "These aren't two entries of this room. Close this, and choose again.";
 const OTHER_ORIGIN = "Only the instructor's own page can steer the room.";

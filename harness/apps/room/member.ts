@@ -15,6 +15,7 @@ import {
   type HandedIn,
   MAX_TEXT,
   type RoomReport,
+  type ShownCode,
   type Stage,
 } from './report.ts';
 import { failureFactsOf } from '../../engine/counterexample/failure-facts.ts';
@@ -49,6 +50,7 @@ export class Member {
   readonly #ended = new AbortController();
   #attempt: LatestRun | undefined;
   #stage: Stage | undefined;
+  #repair: ShownCode | undefined;
   readonly #laptop: Laptop;
   /** What the room said last about its collection. */
   #collection: Pick<RoomAnswer, 'collects' | 'held'> = { collects: false };
@@ -96,6 +98,12 @@ export class Member {
   /** Reports the result of the latest run. */
   tell(attempt: LatestRun): void {
     this.#attempt = attempt;
+    this.reportSoon();
+  }
+
+  /** While the attendee is in an outage, "Show my code" shows that repair in place of their exercise. Undefined ends that. */
+  tellRepair(repair: ShownCode | undefined): void {
+    this.#repair = repair;
     this.reportSoon();
   }
 
@@ -159,9 +167,10 @@ export class Member {
     const { name, key } = this.#joined;
     const { needsHelp, showsCode } = this.wishes;
     // Both texts are cut, because the room would refuse a report that's too long.
+    const open = this.#repair ?? { code, story };
     const shown =
-      showsCode && code !== ''
-        ? { code: code.slice(0, MAX_TEXT), story: story.slice(0, MAX_TEXT) }
+      showsCode && open.code !== ''
+        ? { ...open, code: open.code.slice(0, MAX_TEXT), story: open.story.slice(0, MAX_TEXT) }
         : undefined;
     return {
       key,

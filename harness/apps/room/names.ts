@@ -1,14 +1,14 @@
 import { createHash } from 'node:crypto';
 import * as v from 'valibot';
-import type { RoomReport } from './report.ts';
 
-/** The name that the room has given somebody who asked for `wanted`. `who` is a digest of their secret key. */
+/** The name that the room has given somebody who asked for `wanted`. `who` is their id. */
 export type GivenName = v.InferOutput<typeof GivenName>;
 export const GivenName = v.object({ who: v.string(), wanted: v.string(), name: v.string() });
 
 /**
  * Gives everybody a name that nobody else has: a second Ada becomes `Ada 2`, and so can't pass for the first. The names
- * are stored, because after a restart the second Ada may be back before the first.
+ * are stored, because after a restart the second Ada may be back before the first. She loses her number once the plain
+ * name is free.
  */
 export class Names {
   #given: readonly GivenName[];
@@ -22,22 +22,26 @@ export class Names {
     this.#store = store;
   }
 
-  give({ key, name: wanted }: Pick<RoomReport, 'key' | 'name'>): string {
-    const who = digestOfKey(key);
+  give(who: string, wanted: string): string {
     const known = this.#given.find((each) => each.who === who && each.wanted === wanted);
-    if (known !== undefined) return known.name;
+    const stem = wanted === '' ? 'somebody' : wanted;
+    if (known?.name === stem) return stem;
     const others = this.#given.filter((each) => each.who !== who);
     const taken = new Set(others.map(({ name }) => name));
-    const stem = wanted === '' ? 'somebody' : wanted;
+    if (known !== undefined && taken.has(stem)) return known.name;
     let name = stem;
     for (let i = 2; taken.has(name); i++) name = `${stem} ${i}`;
     this.#set([...others, { who, wanted, name }].slice(-MAX_NAMES));
     return name;
   }
 
+  /** The name that somebody has asked for, which is empty if they stay anonymous. Undefined if they have left. */
+  wantedBy(who: string): string | undefined {
+    return this.#given.find((each) => each.who === who)?.wanted;
+  }
+
   /** Frees the name of somebody who has left. */
-  release(key: string): void {
-    const who = digestOfKey(key);
+  release(who: string): void {
     const others = this.#given.filter((each) => each.who !== who);
     if (others.length < this.#given.length) this.#set(others);
   }
@@ -48,7 +52,10 @@ export class Names {
   }
 }
 
-/** Stands for a person in files. Their key isn't stored, because whoever has it can speak for them. */
+/**
+ * The id of a browser or a checkout, and so of the person who has joined with it. Files and the instructor's page have
+ * this in place of the key, because whoever has the key can speak for that person.
+ */
 export function digestOfKey(key: string): string {
   return createHash('sha256').update(key).digest('hex').slice(0, 32);
 }

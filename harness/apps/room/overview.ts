@@ -1,7 +1,7 @@
 // The data that the room's server sends to its two screens. The projector gets an `Overview`, which only has sums. The
 // instructor's page gets a `Desk`, which adds a `Seat` for each person. Both are polled, whereas `Projected` is pushed.
 import type { Projection, DayStop } from './plan/stop.ts';
-import type { Classroom, ClassTally } from './seat.ts';
+import type { Classroom, ClassTally, Seat } from './seat.ts';
 
 /** The room as a whole. Nobody can be recognised in it, so it's for everybody. */
 export interface Overview extends ClassTally {
@@ -55,4 +55,9 @@ export interface CollectionTally {
   readonly older: readonly string[];
   /** The names of those who have handed in nothing, or not everything, with the reason if it's known. */
   readonly missing: readonly string[];
+}
+
+/** Somebody in the question "Merge two entries". */
+export interface MergeEntry extends Pick<Seat, 'who' | 'name' | 'isAway'> {
+  readonly hasHandedIn: boolean;
 }

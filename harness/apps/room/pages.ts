@@ -69,7 +69,7 @@ export const PAGES = {
 <button type="button" id="next" class="button primary" aria-keyshortcuts="PageDown" title="Page Down or →"><span id="action" aria-live="polite"></span>${ICONS.next.text}</button>
 </p>
 <div id="side" tabindex="0"><div id="trouble" role="alert"></div><div id="collected" role="status"></div><div id="hands"></div></div>
-<button type="button" id="begin-again" hidden>Begin the day again</button>
+<p id="rare"><button type="button" id="merge" hidden>Merge two entries</button><button type="button" id="begin-again" hidden>Begin the day again</button></p>
 </aside>
 <nav aria-label="Agenda">
 <label id="planned" hidden title="The delay counts from this time.">Planned start <input type="time" id="start"></label>
@@ -84,6 +84,14 @@ export const PAGES = {
 <p>The class gets a new address, so whoever is here now has to join again.</p>
 <p id="refusal" role="alert"></p>
 <p class="answers"><button type="button" id="keep" class="button" autofocus>Keep the day</button><button type="button" id="forget" class="button primary">Forget it and begin again</button></p>
+</dialog>
+<dialog id="merging" aria-labelledby="merge-title">
+<h2 id="merge-title">Merge two entries</h2>
+<p>Somebody who joins with a second browser or checkout is listed twice. Merging makes one person of the two, and keeps everything that either has handed in. It can't be undone.</p>
+<p><label>The entry whose name stays <select id="merge-who"></select></label></p>
+<p><label>The same person's other entry <select id="merge-other"></select></label></p>
+<p id="not-merged" role="alert"></p>
+<p class="answers"><button type="button" id="keep-apart" class="button">Cancel</button><button type="button" id="join-entries" class="button primary">Merge</button></p>
 </dialog>`,
   ),
 };

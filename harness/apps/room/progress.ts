@@ -5,7 +5,7 @@ import { FiniteNumber, SentVerdict } from '../../teaching/attempt/parse-json.ts'
 
 export type AttendeeProgress = v.InferOutput<typeof AttendeeProgress>;
 const AttendeeProgress = v.object({
-  /** A digest of the person's secret key. */
+  /** The person's id (see `digestOfKey`). */
   who: v.string(),
   name: v.string(),
   isAnonymous: v.optional(v.boolean()),
@@ -30,8 +30,18 @@ const AttendeeProgress = v.object({
 export type LeftPoints = v.InferOutput<typeof LeftPoints>;
 const LeftPoints = v.strictObject(v.pick(AttendeeProgress, ['who', 'points']).entries);
 
+/** A browser or a checkout of somebody who has joined more than once, and whom the instructor has merged. */
+export type MergedLaptop = v.InferOutput<typeof MergedLaptop>;
+const MergedLaptop = v.object({
+  laptop: v.string(),
+  /** The id of its owner. */
+  who: v.string(),
+  /** The name in its last report. Only a change of that renames the owner, or their laptops would take turns. */
+  typedName: v.string(),
+});
+
 export type StoredProgress = v.InferOutput<typeof StoredProgress>;
-export const StoredProgress = v.union([AttendeeProgress, LeftPoints]);
+export const StoredProgress = v.union([AttendeeProgress, LeftPoints, MergedLaptop]);
 
 /** Where a room keeps its people's progress: what the last room has left, and how to replace that. */
 export interface ProgressStore {

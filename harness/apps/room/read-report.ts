@@ -96,7 +96,7 @@ const SentReport = v.object({
   points: dropIfWrong(WholeNumber),
   told: v.fallback(Hash, ''),
   digests: dropIfWrong(v.record(v.string(), dropIfWrong(Hash))),
-  shown: dropIfWrong(v.object({ code: Text, story: Text })),
+  shown: dropIfWrong(v.object({ code: Text, story: Text, outage: v.optional(Text) })),
 });
 
 const SentFiles = v.object({

@@ -27,7 +27,14 @@ export interface RoomReport {
   /** The digests of all their code, from which the room can tell whether a hand-in is up to date. Older releases don't send them. */
   readonly digests?: CodeDigests | undefined;
   /** The attempt and its story, from people who agreed to show them. */
-  readonly shown?: { readonly code: string; readonly story: string } | undefined;
+  readonly shown?: ShownCode | undefined;
+}
+
+export interface ShownCode {
+  readonly code: string;
+  readonly story: string;
+  /** The id of the outage that the code repairs. Without one, it's for the report's exercise. */
+  readonly outage?: string | undefined;
 }
 
 /** A digest for each file of somebody's code, by the id of its exercise. */
@@ -51,6 +58,7 @@ export const SentStage = v.picklist(Object.keys(STAGE_WORDS) as Stage[]);
 export interface FramePlace {
   readonly stage: Stage;
   readonly exercise?: string;
+  readonly outage?: string;
   /** The page's address within the playground, such as `#02/build`. */
   readonly hash: string;
 }
@@ -84,6 +92,8 @@ export interface RoomAnswer {
   readonly page?: string | undefined;
   /** The name under which the instructor sees this person, such as `Anna 2`. */
   readonly name?: string | undefined;
+  /** The instructor doesn't know who this person is, because they have given no name. */
+  readonly isAnonymous?: boolean | undefined;
   /** What's left of the break. */
   readonly restSeconds?: number | undefined;
   /** The instructor has been there, so the hand can go down. */

@@ -161,6 +161,7 @@ export async function serveRoom({
     return json({
       ...describeNow(),
       name: person.name,
+      isAnonymous: person.isAnonymous,
       isHelped: person.isHelped,
       collects: attempts !== undefined,
       held: attempts?.heldOf(person),
@@ -214,8 +215,6 @@ export async function serveRoom({
     current: () => current,
     beginAgain,
     overview: deskOverview,
-    collect: () => current.collector.ask(),
-    afterMove: () => current.collector.attempts?.saveLists(),
     asset: (asked) => assets().get(asked),
   });
   const privately = () => `http://${HERE}:${desk.port}/${current.secret}`;

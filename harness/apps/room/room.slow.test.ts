@@ -1,4 +1,4 @@
-import { beforeEach, expect, test } from 'vitest';
+import { beforeEach, describe, expect, test } from 'vitest';
 import * as v from 'valibot';
 import type { Verdict } from '../../engine/checks/verdict.ts';
 import { fingerprint, type RoomReport } from './report.ts';
@@ -6,7 +6,7 @@ import { exercises, findExercise } from '../../workspace/exercises/catalog.ts';
 import { guaranteeTable } from '../../workspace/exercises/guarantee-table.ts';
 import { knownFailures } from '../../workspace/exercises/known-failures.ts';
 import { knownMistakes } from '../../workspace/exercises/known-mistakes.ts';
-import { digestOfKey } from './names.ts';
+import { digestOfKey, type GivenName, Names } from './names.ts';
 import { StoredProgress } from './progress.ts';
 import { Room } from './room.ts';
 import { shareOfGreen } from './seat.ts';
@@ -37,10 +37,12 @@ let nowMs: number;
 let breakMs: number;
 let room: Room;
 let file: string;
+let names: readonly GivenName[];
 beforeEach(() => {
   nowMs = 0;
   breakMs = 0;
   file = '[]';
+  names = [];
   startRoom();
 });
 
@@ -54,7 +56,7 @@ function startRoom(): void {
     exercise: paxos.id,
     taught: [],
   };
-  room = new Room(exercises(), day, undefined, {
+  room = new Room(exercises(), day, new Names(names, (all) => (names = all)), {
     stored: v.parse(v.array(StoredProgress), JSON.parse(file)),
     store: (all) => (file = JSON.stringify(all)),
   });
@@ -86,6 +88,69 @@ test('who asked for help comes first, and nobody can take a name', () => {
   expect(room.seats().map(({ name }) => name)).toEqual(['bob', 'ada', 'ada 2']);
 });
 
+test('a number goes once the plain name is free', () => {
+  const second = report('another ada', 2, { name: 'ada' });
+  room.take(report('ada', 2));
+  room.take(second);
+  room.take(report('ada', 2, { name: 'ada b' }));
+  room.take(second);
+  expect(room.seats().map(({ name }) => name)).toEqual(['ada', 'ada b']);
+});
+
+test('the id on a seat outlasts a new name, and is no key', () => {
+  room.take(report('secret', 2, { name: 'rob', needsHelp: true }));
+  const { who } = room.seats()[0]!;
+  room.take(report('secret', 2, { name: 'robert', needsHelp: true }));
+  room.helped(who);
+  expect(room.seats()).toMatchObject([{ who, name: 'robert', waits: undefined }]);
+  expect(JSON.stringify(room.seats())).not.toContain('secret');
+  expect(room.person(who)).toBeUndefined();
+});
+
+describe('somebody who has been merged', () => {
+  const old = report('old', 1, { name: 'carl diaz' });
+  const fresh = report('fresh', 3, { name: 'carl' });
+  beforeEach(() => {
+    for (const each of [old, fresh]) room.take(each);
+    room.merge(room.person('old')!, digestOfKey('fresh'));
+  });
+
+  test('is one person with one name, whichever laptop reports, also after a restart', () => {
+    for (const each of [old, fresh, old]) room.take(each);
+    expect(room.seats()).toMatchObject([{ name: 'carl diaz', at: { id: guarantees[3] } }]);
+    startRoom();
+    for (const each of [old, fresh]) room.take(each);
+    expect(room.seats()).toMatchObject([{ name: 'carl diaz' }]);
+  });
+
+  test('can change their name on either laptop', () => {
+    for (const each of [{ ...fresh, name: 'carlos' }, old]) room.take(each);
+    expect(room.seats()).toMatchObject([{ name: 'carlos' }]);
+  });
+
+  test('keeps a hand up that one laptop has raised, while they work on the other', () => {
+    room.take({ ...old, needsHelp: true });
+    room.take({ ...fresh, told: 'other' });
+    expect(room.seats()).toMatchObject([{ waits: 0 }]);
+    room.helped(digestOfKey('fresh'));
+    expect(room.person('old')?.isHelped).toBe(true);
+  });
+
+  test('has only left once both laptops have', () => {
+    room.forget('fresh');
+    expect(room.seats()).toMatchObject([{ name: 'carl diaz', at: { id: guarantees[1] } }]);
+    room.forget('old');
+    expect(room.seats()).toEqual([]);
+  });
+
+  test('takes both laptops into a further merge', () => {
+    room.take(report('third', 0));
+    room.merge(room.person('third')!, digestOfKey('old'));
+    for (const each of [old, fresh]) room.take(each);
+    expect(room.seats()).toMatchObject([{ name: 'third' }]);
+  });
+});
+
 test('it has room for 500 people, and for others when some have gone', () => {
   for (let i = 0; i < 500; i++) expect(room.take(report(`p${i}`, 1))).toBe(true);
   expect(room.take(report('late', 1))).toBe(false);
@@ -100,7 +165,7 @@ test('who asked first comes first, until the instructor has been there', () => {
   wait(9);
   room.take(report('abe', 2, { needsHelp: true }));
   expect(room.seats().map(({ name }) => name)).toEqual(['zed', 'abe']);
-  room.helped('zed');
+  room.helped(digestOfKey('zed'));
   wait(1);
   expect(room.seats().map(({ waits }) => waits)).toEqual([60, undefined]);
 });
@@ -115,7 +180,7 @@ test('after a restart, people have waited and been stuck for as long as before',
     room.take(each);
     wait(2);
   }
-  room.helped('kim');
+  room.helped(digestOfKey('kim'));
   const seats = room.seats();
   startRoom();
   for (const each of reports.toReversed()) room.take(each);
@@ -130,7 +195,7 @@ test('a restart keeps the raised hand of a sleeping laptop, until the instructor
   startRoom();
   expect(room.seats()).toMatchObject([{ name: 'ada', waits: 300, isAway: true }]);
   expect(room.tally().here).toBe(0);
-  room.helped('ada');
+  room.helped(digestOfKey('ada'));
   startRoom();
   room.take(asking);
   expect(room.seats()).toMatchObject([{ waits: undefined, isAway: false }]);
@@ -189,7 +254,7 @@ test('the projector learns no name, and counts stuck people from three on', () =
   wait(5);
   expect(room.tally().stuck).toMatchObject({ id: guarantees[2], count: 3 });
   expect(JSON.stringify(room.tally())).not.toMatch(/ada|bob|kim/);
-  room.helped('kim');
+  room.helped(digestOfKey('kim'));
   expect(room.tally().stuck).toBeUndefined();
 });
 

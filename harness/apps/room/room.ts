@@ -9,6 +9,7 @@ import { compareNames } from './typed-name.ts';
 import type { Exercise } from '../../workspace/exercises/catalog.ts';
 import { type GuaranteeRow, guaranteeTable } from '../../workspace/exercises/guarantee-table.ts';
 import { focusOf, isRed } from '../../workspace/runner/focus.ts';
+import { Laptops } from './laptops.ts';
 import { digestOfKey, Names } from './names.ts';
 import type { AttendeeProgress, LeftPoints, ProgressStore } from './progress.ts';
 import { NIGHT_MS } from './day/morning.ts';
@@ -34,11 +35,13 @@ type RoomDay = Pick<Day, 'now' | 'workingMs' | 'exercise' | 'taught'>;
 export class Room {
   /** The exercises that people may report on, by id. */
   readonly tasks: ReadonlyMap<string, CheckedExercise>;
+  /** By their ids. */
   readonly #people = new Map<string, Person>();
+  readonly #laptops: Laptops;
   readonly day: RoomDay;
   readonly #names: Names;
   readonly #disk: ProgressStore;
-  /** The people of the last room who haven't reported to this one yet, by their digests. */
+  /** The people of the last room who haven't reported to this one yet, by their ids. */
   readonly #expected = new Map<string, AttendeeProgress>();
   /** The points of those who have left, the latest last. */
   #left: readonly LeftPoints[];
@@ -58,7 +61,8 @@ export class Room {
     this.#disk = disk;
     const { stored = [] } = disk;
     for (const each of stored) if ('name' in each) this.#expected.set(each.who, each);
-    this.#left = stored.filter((each) => !('name' in each));
+    this.#left = stored.flatMap((each) => ('name' in each || 'laptop' in each ? [] : each));
+    this.#laptops = new Laptops(stored.filter((each) => 'laptop' in each));
   }
 
   get people(): readonly Person[] {
@@ -71,17 +75,38 @@ export class Room {
     return [...this.people, ...[...this.#expected.values()].filter(isOfToday)];
   }
 
-  person(key: string): Person | undefined {
-    return this.#people.get(key);
+  /** Everybody who has a name in this room, including those of an earlier day. */
+  get everybody(): readonly Attendee[] {
+    return [...this.people, ...this.#expected.values()];
   }
 
-  /** Forgets everything about somebody except their points. */
+  /** The owner of a key, with the report that came with this key. */
+  person(key: string): Person | undefined {
+    const laptop = digestOfKey(key);
+    const [person, report] = [this.#people.get(this.idOf(laptop)), this.#laptops.reportOf(laptop)];
+    return person && report && { ...person, report };
+  }
+
+  /** The id that somebody has now. It's only another one if they have been merged. */
+  idOf(who: string): string {
+    return this.#laptops.ownerOf(who);
+  }
+
+  /** The latest report of each of somebody's laptops that's awake. */
+  reportsOf(who: string): readonly RoomReport[] {
+    return this.#laptops.reportsOf(who, this.day.now() - AWAY_MS);
+  }
+
+  /** Forgets everything about somebody except their points, unless they're still here with another laptop. */
   forget(key: string): void {
-    const who = digestOfKey(key);
-    const known = this.#people.get(key) ?? this.#expected.get(who);
-    this.#names.release(key);
+    const laptop = digestOfKey(key);
+    const who = this.idOf(laptop);
+    this.#laptops.forget(laptop);
+    if (this.reportsOf(who).length > 0) return this.#follow(who);
+    const known = this.#find(who);
+    this.#names.release(who);
     if (known === undefined) return;
-    this.#people.delete(key);
+    this.#people.delete(who);
     this.#expected.delete(who);
     if (Object.keys(known.points).length > 0)
       this.#left = [...this.#left, { who, points: known.points }].slice(-LIMITS.roomPeople);
@@ -89,25 +114,54 @@ export class Room {
   }
 
   /** Lowers somebody's hand, and gives them time before they count as stuck again. */
-  helped(name: string): void {
-    const person = this.attendance.find((each) => each.name === name);
+  helped(who: string): void {
+    const person = this.#find(this.idOf(who));
     if (person === undefined) return;
-    const { who, report, askedAt } = person;
     const at = person.at && { ...person.at, since: this.day.workingMs };
-    const isHelped = askedAt !== undefined || person.isHelped === true;
-    const helped = { ...person, at, askedAt: undefined, isHelped };
-    if (report === undefined) this.#expected.set(who, helped);
-    else this.#people.set(report.key, { ...helped, report });
+    const isHelped = person.askedAt !== undefined || person.isHelped === true;
+    this.#put({ ...person, at, askedAt: undefined, isHelped });
+    this.#store();
+  }
+
+  /**
+   * Makes one person of two, who has the id and the name of the first, and the better points of each exercise. Both
+   * have to be ids that people have now. Either may have left, and so only be known to the collection, which is
+   * why the first comes with their name.
+   */
+  merge({ who, name: listedName }: Pick<Seat, 'who' | 'name'>, other: string): void {
+    const both = [who, other];
+    const wanted = (this.#names.wantedBy(who) ?? listedName) || (this.#names.wantedBy(other) ?? '');
+    const known = both.flatMap((id) => this.#find(id) ?? []);
+    const left = this.#left.filter((each) => both.includes(each.who));
+    const points = bestPoints([...known, ...left].map((each) => each.points));
+    this.#laptops.merge(who, other, (id) => this.#names.wantedBy(id) ?? '');
+    this.#names.release(other);
+    this.#left = this.#left.filter((each) => !left.includes(each));
+    for (const all of [this.#people, this.#expected]) for (const id of both) all.delete(id);
+    const latest = known.toSorted((a, b) => a.seenAt - b.seenAt).at(-1);
+    if (latest === undefined) this.#left = [...this.#left, { who, points }];
+    else {
+      const name = this.#names.give(who, wanted);
+      this.#put({ ...latest, who, name, isAnonymous: wanted === '', points });
+    }
     this.#store();
   }
 
   /** Records somebody's latest report. @returns false if they're new, and the room is full */
   take(report: RoomReport): boolean {
-    const known = this.#people.get(report.key);
-    if (known === undefined && this.#people.size >= LIMITS.roomPeople && !this.#forgetOne())
+    const who = this.idOf(digestOfKey(report.key));
+    if (!this.#people.has(who) && this.#people.size >= LIMITS.roomPeople && !this.#forgetOne())
       return false;
-    const who = digestOfKey(report.key);
-    const before = known ?? this.#expected.get(who);
+    const isNameWanted = this.#laptops.hear(report, this.day.now());
+    this.#follow(who, isNameWanted ? report.name : undefined);
+    return true;
+  }
+
+  /** Works out how somebody is doing, from the report that speaks for them. Without `typedName`, they keep their name. */
+  #follow(who: string, typedName?: string): void {
+    const report = this.reportsOf(who).at(-1) as RoomReport;
+    const wanted = typedName ?? this.#names.wantedBy(who) ?? report.name;
+    const before = this.#find(who);
     const left = this.#left.find((each) => each.who === who);
     const now = this.day.workingMs;
     // The time for which a laptop was away, or showed something other than the code, doesn't count as being stuck.
@@ -125,8 +179,8 @@ export class Room {
     const isHelped = report.needsHelp && before?.isHelped === true;
     const person: Person = {
       who,
-      name: known?.report.name === report.name ? known.name : this.#names.give(report),
-      isAnonymous: report.name === '',
+      name: this.#names.give(who, wanted),
+      isAnonymous: wanted === '',
       report,
       exercise: report.exercise,
       isWriting: (report.stage ?? 'build') === 'build',
@@ -137,12 +191,11 @@ export class Room {
       isHelped,
       points: { ...(before ?? left)?.points, ...(task && countPoints(task, report)) },
     };
-    this.#people.set(report.key, person);
+    this.#people.set(who, person);
     this.#expected.delete(who);
     if (left !== undefined) this.#left = this.#left.filter((each) => each !== left);
     const isNews = before === undefined || describeNews(before) !== describeNews(person);
     if (isNews || person.seenAt - this.#storedAt >= STORE_EVERY_MS) this.#store();
-    return true;
   }
 
   /** The exercise that everybody does, or else the one where most people are. */
@@ -193,22 +246,33 @@ export class Room {
   seats(): readonly Seat[] {
     const secondsSince = (ms: number) => Math.round((this.day.workingMs - ms) / 1000);
     const seats = this.attendance.map((person): Seat => {
-      const { name, isAnonymous = false, exercise, report, at, askedAt } = person;
+      const { who, name, isAnonymous = false, exercise, report, at, askedAt } = person;
       return {
+        who,
         name,
         isAnonymous,
-        stage: report?.stage,
+        stage: report?.shown?.outage === undefined ? report?.stage : 'outage',
         exercise,
         at: at && { id: at.id, isRed: isRed(at), seconds: secondsSince(at.since) },
         waits: askedAt === undefined ? undefined : secondsSince(askedAt),
         isStuck: this.#isStuck(person),
         isAway: report === undefined || this.#isAway(person),
-        codeVersion: report && codeVersionOf(report),
+        shownVersion: report && codeVersionOf(report),
       };
     });
     const urgency = ({ waits, isStuck, at }: Seat) =>
       waits === undefined ? (isStuck ? (at?.seconds ?? 0) : 0) : A_DAY + waits;
     return seats.toSorted((a, b) => urgency(b) - urgency(a) || compareNames(a.name, b.name));
+  }
+
+  #find(who: string): Attendee | undefined {
+    return this.#people.get(who) ?? this.#expected.get(who);
+  }
+
+  #put(attendee: Attendee): void {
+    const { who, report } = attendee;
+    if (report === undefined) this.#expected.set(who, attendee);
+    else this.#people.set(who, { ...attendee, report });
   }
 
   /** Everybody whose laptop is awake, at one exercise or at any. */
@@ -222,6 +286,7 @@ export class Room {
   #store(): void {
     const present = this.people.map(({ report: _, ...progress }) => progress);
     this.#disk.store([
+      ...this.#laptops.merged,
       ...this.#left,
       ...[...this.#expected.values(), ...present].slice(-LIMITS.roomPeople),
     ]);
@@ -260,6 +325,11 @@ export function reportedVerdicts(task: CheckedExercise | undefined, { verdicts }
 
 export function codeVersionOf({ shown }: RoomReport): string | undefined {
   return shown && createHash('sha256').update(shown.code).update(shown.story).digest('base64url');
+}
+
+/** The highest points for each exercise. */
+export function bestPoints(all: readonly Person['points'][]): Person['points'] {
+  return Object.fromEntries(all.flatMap(Object.entries).toSorted((a, b) => a[1] - b[1]));
 }
 
 /** The part of somebody's progress that's stored as soon as it changes. */

@@ -48,6 +48,8 @@ export interface CommonFailure {
 
 /** A person, or a pair at one laptop. */
 export interface Seat {
+  /** Their id, which stays when their name changes. */
+  readonly who: string;
   readonly name: string;
   readonly isAnonymous: boolean;
   readonly stage?: Stage | undefined;
@@ -63,7 +65,7 @@ export interface Seat {
   /** Nothing was heard for a while: a closed laptop, or a network that's gone. */
   readonly isAway: boolean;
   /** Set while they show their code. It changes whenever the code or its counterexample does. */
-  readonly codeVersion?: string | undefined;
+  readonly shownVersion?: string | undefined;
 }
 
 /**

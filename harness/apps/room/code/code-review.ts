@@ -4,7 +4,9 @@ export type CodeReview = ReviewedAttempt | { readonly kind: 'not shown' };
 
 export interface ReviewedAttempt {
   readonly kind: 'shown';
-  /** The `codeVersion` that the person's seat had when the code was read. */
+  /** What the code is for, such as `Exercise 01`. */
+  readonly subject: string;
+  /** The `shownVersion` that the person's seat had when the code was read. */
   readonly codeVersion: string | undefined;
   readonly code: string;
   readonly story: string;

@@ -7,6 +7,7 @@ import { solutionOf } from '../../../workspace/exercises/solution.ts';
 import { makeTemporaryFolder } from '../../../workspace/system/temporary-folder.ts';
 import { renderCodeReview } from '../browser/people/review.ts';
 import type { RoomReport } from '../report.ts';
+import { digestOfKey } from '../names.ts';
 import { Room } from '../room.ts';
 import type { ReviewedAttempt } from './code-review.ts';
 import { reviewShownCode } from './review-shown-code.ts';
@@ -15,6 +16,8 @@ const quorum = findExercise('02');
 const solution = solutionOf(quorum);
 const RED = 'write-reaches-w';
 const STORY = ` ✗ ${RED}\n\nalice said that the write of 'newer' was done, but only r1 had got it.`;
+
+const ADA = { who: digestOfKey('k'), name: 'Ada' };
 
 function roomWithAda(shown: RoomReport['shown']): Room {
   const room = new Room([quorum], { now: () => 0, workingMs: 0, exercise: quorum.id, taught: [] });
@@ -35,8 +38,8 @@ function roomWithAda(shown: RoomReport['shown']): Room {
 
 /** What the instructor gets after a click on Ada's Code. */
 async function openCode(code: string, story = STORY, deadlineMs = 600_000) {
-  const review = await reviewShownCode(roomWithAda({ code, story }), 'Ada', deadlineMs);
-  const markup = renderCodeReview('Ada', review as ReviewedAttempt).text;
+  const review = await reviewShownCode(roomWithAda({ code, story }), ADA.who, deadlineMs);
+  const markup = renderCodeReview(ADA, review as ReviewedAttempt).text;
   return { markup, text: markup.replaceAll(/<[^>]*>/g, '').replaceAll(/\s+/g, ' ') };
 }
 
@@ -74,6 +77,13 @@ test.for([
 });
 
 test("there is no code of somebody who doesn't show it, or isn't there", async () => {
-  for (const name of ['Ada', 'Bob', undefined])
-    expect(await reviewShownCode(roomWithAda(undefined), name)).toEqual({ kind: 'not shown' });
+  for (const who of [ADA.who, digestOfKey('other')])
+    expect(await reviewShownCode(roomWithAda(undefined), who)).toEqual({ kind: 'not shown' });
+});
+
+test("an outage's repair is shown as that, and not with the verdicts of the last exercise", async () => {
+  const room = roomWithAda({ outage: 'aws-dns', code: '// my repair', story: 'It is empty.' });
+  const { text } = renderCodeReview(ADA, (await reviewShownCode(room, ADA.who)) as ReviewedAttempt);
+  expect(text).toMatch(/The outage aws-dns.*It is empty\..*my repair/s);
+  expect(text).not.toContain(RED);
 });

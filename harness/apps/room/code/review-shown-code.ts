@@ -6,9 +6,11 @@ import { existsSync } from 'node:fs';
 import { Worker } from 'node:worker_threads';
 import { isTooOdd } from '../../../teaching/attempt/steps.ts';
 import { programFile } from '../../../workspace/build/programs.js';
+import { numberOf, outages } from '../../../workspace/exercises/catalog.ts';
 import { isProject } from '../../../workspace/exercises/curriculum.ts';
 import { hintsOf } from '../../../workspace/exercises/hints.ts';
 import { focusOf, isRed } from '../../../workspace/runner/focus.ts';
+import type { RoomReport } from '../report.ts';
 import { codeVersionOf, reportedVerdicts, type Room } from '../room.ts';
 import type { CodeComparison, CodeReview } from './code-review.ts';
 import type { ShownAttempt } from './compare-shown-code.ts';
@@ -18,10 +20,11 @@ import { drawBlocks } from '../../../workspace/terminal/markdown.ts';
 /** The code that somebody shows, compared with the solution if that's possible within the deadline. */
 export async function reviewShownCode(
   room: Room,
-  name: unknown,
+  who: string,
   deadlineMs = DEADLINE_MS,
 ): Promise<CodeReview> {
-  const person = room.people.find((each) => each.name === name);
+  const person = room.people.find((each) => each.who === room.idOf(who));
+  if (person?.report.shown?.outage !== undefined) return reviewOutage(person.report);
   const exercise = room.tasks.get(person?.report.exercise ?? '');
   if (person?.report.shown === undefined || exercise === undefined) return { kind: 'not shown' };
   const { story } = person.report.shown;
@@ -36,21 +39,41 @@ export async function reviewShownCode(
     ...each,
     story: isOfAll || each === focus ? story : '',
   }));
-  // For code that doesn't load, a browser sends a bare sentence.
-  const sentence = story.includes('\n') ? failureFactsOf({ story }).sentence : story;
   const points = person.points[exercise.id];
   const of = exercise.guarantees.reduce((sum, each) => sum + each.points, 0);
   const nudge = focus && !isOfAll ? hintsOf(exercise).get(focus.id)?.[0] : undefined;
   return {
     kind: 'shown',
+    subject: `Exercise ${numberOf(exercise)}`,
     codeVersion: codeVersionOf(person.report),
     code,
     story,
     mark: points === undefined ? undefined : { points, of },
-    focus: focus && { id: focus.id, isRed: isRed(focus), sentence },
+    focus: focus && { id: focus.id, isRed: isRed(focus), sentence: sentenceOf(story) },
     hint: nudge && stripVTControlCharacters(drawBlocks(nudge.blocks, Infinity).join('\n')),
     comparison: await compareInThread({ exercise, code, outcomes }, deadlineMs),
   };
+}
+
+/** A report has no verdicts on an outage, so only its story tells whether the repair works. */
+function reviewOutage(report: RoomReport): CodeReview {
+  const { code = '', story = '', outage } = report.shown ?? {};
+  const known = outages().find(({ id }) => id === outage);
+  return {
+    kind: 'shown',
+    subject: known ? `The outage ${known.id}` : 'An outage',
+    codeVersion: codeVersionOf(report),
+    code,
+    story,
+    mark: undefined,
+    focus: story === '' ? undefined : { id: '', isRed: true, sentence: sentenceOf(story) },
+    comparison: { kind: 'none', why: 'An outage has no steps to compare.' },
+  };
+}
+
+/** For code that doesn't load, a browser sends a bare sentence. */
+function sentenceOf(story: string): string {
+  return story.includes('\n') ? failureFactsOf({ story }).sentence : story;
 }
 
 async function compareInThread(attempt: ShownAttempt, deadlineMs: number): Promise<CodeComparison> {

@@ -14,7 +14,7 @@ export function reportPlace(place: PageLocation): void {
   const { entry, stage, path } = place;
   const hash = formatAddress(entry.name, stage, path);
   const reported: FramePlace = entry.outage
-    ? { stage: 'outage', hash }
+    ? { stage: 'outage', hash, outage: entry.id }
     : { stage, hash, exercise: entry.id };
   postToRoom(reported);
 }

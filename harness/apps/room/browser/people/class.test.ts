@@ -9,6 +9,7 @@ const EXERCISE = '05-paxos';
 function stuck(name: string, more: Partial<Seat> = {}): Seat {
   const at = { id: 'agreement', isRed: true, seconds: 300 };
   return {
+    who: name,
     name,
     isAnonymous: false,
     exercise: EXERCISE,
@@ -52,6 +53,7 @@ test('every hand can be lowered, however long the queue is', () => {
 test('code that was fixed while it is open no longer shows its failure', () => {
   const review = {
     kind: 'shown',
+    subject: 'Exercise 05',
     codeVersion: '1',
     code: '',
     story: '',
@@ -60,8 +62,8 @@ test('code that was fixed while it is open no longer shows its failure', () => {
     focus: { id: 'agreement', isRed: true, sentence: 'Two values.' },
     comparison: { kind: 'none', why: '' },
   } as const;
-  expect(renderCodeReview('Ada', review).text).toMatch(/Two values.*Who promised/s);
-  const { text } = renderCodeReview('Ada', review, stuck('Ada', { at: undefined }));
+  expect(renderCodeReview(stuck('Ada'), review).text).toMatch(/Two values.*Who promised/s);
+  const { text } = renderCodeReview(stuck('Ada'), review, stuck('Ada', { at: undefined }));
   expect(text).toMatch(/outdated.*all guarantees are green/s);
   expect(text).not.toContain('Two values');
 });

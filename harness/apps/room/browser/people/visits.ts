@@ -6,7 +6,9 @@ import type { Classroom } from '../../seat.ts';
 import { renderCodeNotice, renderCodeReview } from './review.ts';
 
 interface Visit {
-  readonly name: string;
+  readonly who: string;
+  /** The last name that they had, in case they leave. */
+  name: string;
   /** The button that gets the focus back. There's none after a click with the mouse, so that Space means Next again. */
   readonly opener: HTMLElement | undefined;
   review: CodeReview | { readonly kind: 'pending' | 'lost' };
@@ -48,35 +50,38 @@ export class SeatVisits {
   /** The code that's open, if any. It disappears as soon as its author stops showing it. */
   render({ people }: Classroom): Html {
     if (this.#visit === undefined) return html``;
-    const { name, review } = this.#visit;
-    const latest = people.find((seat) => seat.name === name);
-    if (latest?.codeVersion === undefined) return renderCodeNotice(name, NOTICES['not shown']);
-    if (review.kind !== 'shown') return renderCodeNotice(name, NOTICES[review.kind]);
+    const visit = this.#visit;
+    const { review } = visit;
+    const latest = people.find(({ who }) => who === visit.who);
+    visit.name = latest?.name ?? visit.name;
+    if (latest?.shownVersion === undefined) return renderCodeNotice(visit, NOTICES['not shown']);
+    if (review.kind !== 'shown') return renderCodeNotice(visit, NOTICES[review.kind]);
     return renderCodeReview(
-      name,
+      visit,
       review,
-      latest.codeVersion === review.codeVersion ? undefined : latest,
+      latest.shownVersion === review.codeVersion ? undefined : latest,
     );
   }
 
-  async #open(name: string, button: HTMLElement | undefined): Promise<void> {
+  async #open(who: string, button: HTMLElement | undefined): Promise<void> {
     const visit: Visit = {
-      name,
+      who,
+      name: '',
       opener: this.#visit ? this.#visit.opener : button,
       review: { kind: 'pending' },
     };
     this.#visit = visit;
     this.#redraw();
     document.querySelector<HTMLElement>('[data-close]')?.focus();
-    visit.review = (await post<CodeReview>('code', name)) ?? { kind: 'lost' };
+    visit.review = (await post<CodeReview>('code', who)) ?? { kind: 'lost' };
     this.#redraw();
   }
 }
 
 /** The room's answer, or undefined if it doesn't answer. */
-async function post<Answer>(route: string, name: string): Promise<Answer | undefined> {
+async function post<Answer>(route: string, who: string): Promise<Answer | undefined> {
   try {
-    const sent = { method: 'POST', body: JSON.stringify({ name }) };
+    const sent = { method: 'POST', body: JSON.stringify({ who }) };
     const response = await fetch(`${location.pathname}/${route}`, sent);
     return response.ok ? ((await response.json()) as Answer) : undefined;
   } catch {

@@ -7,10 +7,16 @@ export function isAtTask({ exercise, stage = 'build', isAway }: Seat, tally: Cla
   return !isAway && exercise === tally.exercise.id && stage === 'build';
 }
 
+export function isOutsideExercise({ stage }: Seat): boolean {
+  return stage === 'home' || stage === 'outage' || stage === 'catch';
+}
+
 /** Such as `02 Learn`, `home page` or `away`. */
-export function describeWhereabouts({ stage, exercise, isAway }: Seat): string {
+export function describeWhereabouts(seat: Seat): string {
+  const { stage, exercise, isAway } = seat;
   if (isAway) return 'away';
   const place = stage === undefined ? 'terminal' : STAGE_WORDS[stage];
-  const isOutside = stage === 'home' || stage === 'outage' || stage === 'catch';
-  return exercise === undefined || isOutside ? place : `${exercise.slice(0, 2)} ${place}`;
+  return exercise === undefined || isOutsideExercise(seat)
+    ? place
+    : `${exercise.slice(0, 2)} ${place}`;
 }
