@@ -1,14 +1,10 @@
 // Reads a workshop's agendas, which are Markdown tables with the minutes of each item. `npm run room` follows
 // and prints them, and `npm run verify` keeps their sums up to date. Instructors write their own tables,
-// so the parser accepts several spellings.
+// so agenda-table.ts accepts many spellings.
 import { posix } from 'node:path';
-import { marked, type Tokens } from 'marked';
-import {
-  type Exercise,
-  exercises,
-  matchExercises,
-  headingOf,
-} from '../../../workspace/exercises/catalog.ts';
+import { marked, type Token, type Tokens } from 'marked';
+import { type Exercise, headingOf } from '../../../workspace/exercises/catalog.ts';
+import { type AgendaFault, readAgendaTable } from './agenda-table.ts';
 
 /** One day's running order. A course has one for each of its days. */
 export interface Agenda {
@@ -16,12 +12,12 @@ export interface Agenda {
   /** What's typed after `--agenda`. */
   readonly name: string;
   readonly rows: readonly AgendaRow[];
-  /** Names the first row whose minutes aren't a whole number. Such an agenda can't be followed. */
-  readonly fault?: string | undefined;
+  /** Names the first row that's unclear. Such an agenda can't be followed. */
+  readonly fault?: AgendaFault | undefined;
 }
 
 export interface AgendaRow {
-  /** The time since the start, such as `1:05`. */
+  /** The time since the start or the time of day, such as `1:05`. */
   readonly from: string;
   readonly minutes: number;
   /** What happens in these minutes, in Markdown. */
@@ -34,16 +30,46 @@ export interface AgendaRow {
 export const WORKSHOP_PAGE = 'WORKSHOP.md';
 export const FOUR_DAYS_PAGE = 'docs/teaching/four-days.md';
 
-/** The agendas in a page: each table with a column of minutes, under the heading above it. */
+/** The agendas in a page: each table with times or minutes, under the heading above it. */
 export function agendasIn(workshop: string): readonly Agenda[] {
   const agendas: Agenda[] = [];
   let title = '';
-  for (const token of marked.lexer(workshop.replaceAll(/^(#+)(?=[^#\s])/gm, '$1 '))) {
-    if (token.type === 'heading') title = (token as Tokens.Heading).text.replace(SUM, '');
-    const table = token.type === 'table' ? readTable(token as Tokens.Table) : undefined;
-    if (table) agendas.push({ title, name: nameAgenda(title), ...table });
+  const tokens = readTokens(workshop);
+  for (const [i, token] of tokens.entries()) {
+    if (token.type === 'heading') title = titleOf(token);
+    const table = token.type === 'table' ? readAgendaTable(token as Tokens.Table) : undefined;
+    if (table === undefined) continue;
+    const rows = table.rows.map(({ start, ...row }) => ({ from: formatTime(start), ...row }));
+    const fault = findCutOffRow(tokens[i + 1]) ?? table.fault;
+    agendas.push({ title, name: nameAgenda(title), rows, fault });
   }
   return agendas;
+}
+
+/** The title of the heading that this name of an agenda leads to, whether or not there's an agenda below it. */
+export function findAgendaHeading(workshop: string, name: string): string | undefined {
+  const headings = readTokens(workshop).filter(({ type }) => type === 'heading');
+  return headings.map(titleOf).find((title) => nameAgenda(title) === name);
+}
+
+function readTokens(workshop: string): readonly Token[] {
+  const page = workshop.replaceAll(/^(#+)(?=[^#\s])/gm, '$1 ');
+  return marked.lexer(page).filter(({ type }) => type !== 'space');
+}
+
+function titleOf(heading: Token): string {
+  return (heading as Tokens.Heading).text.replace(SUM, '');
+}
+
+/** An empty line ends a table, and Markdown takes the rows below it for a paragraph. */
+function findCutOffRow(afterTable: Token | undefined): AgendaFault | undefined {
+  const [row] =
+    afterTable?.type === 'paragraph'
+      ? (/^(?:\|.*|\d.*\|.*)/.exec(afterTable.raw.trim()) ?? [])
+      : [];
+  if (row === undefined) return undefined;
+  const problem = `an empty line cuts off the row '${row.trim()}'`;
+  return { problem, remedy: 'delete that empty line' };
 }
 
 /** The name that `--agenda` takes for a title: `A first session` becomes `first-session`. */
@@ -62,46 +88,8 @@ export function formatTime(minutes: number): string {
   return `${Math.floor(minutes / 60)}:${String(minutes % 60).padStart(2, '0')}`;
 }
 
-/** Reads a time such as `1:05` or `9.30` as minutes. Undefined if it isn't one. */
-export function parseTime(time: string): number | undefined {
-  const [, hours, minutes] = /^(\d+)[:.](\d\d)/.exec(time) ?? [];
-  return hours === undefined ? undefined : Number(hours) * 60 + Number(minutes);
-}
-
 export function minutesOf(rows: readonly AgendaRow[]): number {
   return rows.reduce((sum, { minutes }) => sum + minutes, 0);
-}
-
-/**
- * Undefined if a table isn't an agenda. The minutes are in the second or else the first column, whichever mostly has whole
- * numbers, or is called so. The next column says what happens, and the one before has the start.
- */
-function readTable({
-  header,
-  rows: cells,
-}: Tokens.Table): Pick<Agenda, 'rows' | 'fault'> | undefined {
-  const table = cells.map((row) => row.map(({ text }) => text));
-  const isMinutes = (at: number) => {
-    const filled = table.map((row) => row[at]).filter((cell) => cell);
-    const share = filled.filter((cell) => MINUTES.test(cell!)).length / filled.length;
-    return share > 0.5 || (share > 0 && /^min(ut\w+|s)?\.?$/i.test(header[at]?.text ?? ''));
-  };
-  const at = [1, 0].find(isMinutes);
-  if (at === undefined) return undefined;
-  const odd = table.find((row) => !MINUTES.test(row[at] ?? ''));
-  const fault = odd && `the row '| ${odd.join(' | ')} |' has '${odd[at]}' for its minutes`;
-  const rows = table.map((row) => {
-    const [from = '', what = ''] = [row[at - 1], row[at + 1]];
-    return { from, minutes: Number.parseInt(row[at] ?? '') || 0, what, exercise: exerciseIn(what) };
-  });
-  return { rows: rows.every(({ from }) => from === '') ? addedUp(rows) : rows, fault };
-}
-
-/** The id of the exercise that a row names, by a link to its folder or by the number that the row begins with. */
-function exerciseIn(what: string): string | undefined {
-  const [, linked] = /\]\([./]*exercises[\\/](\d\d-[\w-]+)/.exec(what) ?? [];
-  const [, number] = /^\W*(?:exercise )?(\d\d)\b/i.exec(what) ?? [];
-  return linked ?? (number && matchExercises(number, exercises())[0]?.id);
 }
 
 /** A Markdown link to an exercise's lesson, for a page with this path. */
@@ -112,4 +100,3 @@ export function lessonLink(exercise: Exercise, page: string): string {
 
 /** The sum at the end of an agenda's heading: `: 90 minutes`, or `(90 min)`. */
 const SUM = /\s*[:(,–-]\s*\d+\s*min\w*\W*$/i;
-const MINUTES = /^(\d+\s*(min\w*\.?)?)?$/i;

@@ -12,6 +12,7 @@ import {
   type Agenda,
   type AgendaRow,
   agendasIn,
+  findAgendaHeading,
   lessonLink,
   FOUR_DAYS_PAGE,
   nameAgenda,
@@ -48,18 +49,25 @@ export function chosenAgenda(
     .map((number) => savedText(bytesOf(COPIES, number, WORKSHOP_PAGE)));
   if (typed === undefined && course().isCustom)
     return { days: [makeCourseAgenda(readMaterial())], workshop: now };
+  const name = nameAgenda(typed ?? ONE_DAY);
   for (const workshop of [now, withFourDays, ...earlier]) {
-    const days = agendasIn(workshop).filter((each) =>
-      namesOf(each).includes(nameAgenda(typed ?? ONE_DAY)),
-    );
+    const days = agendasIn(workshop).filter((each) => namesOf(each).includes(name));
     const odd = days.find(({ fault }) => fault);
-    if (odd)
+    if (odd?.fault)
       throw new UserError(
-        visible(`In the agenda '${odd.title}', ${odd.fault}.`),
-        `write a whole number there, such as 60, then ${command} --agenda ${nameAgenda(typed ?? ONE_DAY)}`,
+        visible(`In the agenda '${odd.title}', ${odd.fault.problem}.`),
+        `${odd.fault.remedy}, then ${command} --agenda ${name}`,
       );
     if (days.length > 0) return { days, workshop };
   }
+  const heading = findAgendaHeading(now, name);
+  if (heading !== undefined)
+    throw new UnknownAgendaError(
+      visible(
+        `In ${WORKSHOP_PAGE}, the heading '${heading}' has no table with times or minutes below it.`,
+      ),
+      `begin one with the lines '| from | minutes | what |' and '|-|-|-|', then ${command} --agenda ${name}`,
+    );
   const names = [...new Set(agendasIn(withFourDays).map((each) => namesOf(each)[0]))];
   throw new UnknownAgendaError(
     `There's no agenda '${typed ?? ONE_DAY}'. There are ${names.join(', ') || 'none'}.`,

@@ -6,6 +6,7 @@ import type { AgendaRow } from './agenda.ts';
 import { type DeckStop, draftFinish, draftTopic, GAME_LINE, SLIDES_LINE } from './deck-stops.ts';
 import { isWriting } from './draft.ts';
 import { BETWEEN_DECK, type TeachingTopic } from './material.ts';
+import { plainWordsOf, readLeadingNumber } from './row-words.ts';
 import { stripMarkdown } from './sections.ts';
 
 /** The slides that a row asks for: from the index `start`, and at most up to `limit`, which isn't included. */
@@ -79,20 +80,26 @@ function claimExercise(
   topics: readonly TeachingTopic[],
   earlier: readonly Claim[],
 ): Claim | undefined {
-  const words = stripMarkdown(row.what).toLowerCase();
-  const [, verb, number] = /^(finish|discuss) (\d+)\b/.exec(words) ?? [];
+  const words = plainWordsOf(row.what).toLowerCase();
+  const [, verb, object = ''] = /^(finish|discuss):? ([^,:]+)/.exec(words) ?? [];
+  const number = readLeadingNumber(object);
   // Two exercises may share a number, and then the one that was taught last is meant.
-  const topic = verb
-    ? findTopic(number, [...earlier.map((each) => each.topic).toReversed(), ...topics])
+  const taught = earlier.map((each) => each.topic).toReversed();
+  // `Discuss 12 in pairs` has an exercise's number, but `Discuss 3 outages` hasn't.
+  const isNamed =
+    number?.isCertain ||
+    /^\d+ (?:and|in|with|together|again)\b|^\d+ [^a-z]|^\d\d (?:no )?question/.test(object);
+  const topic = isNamed
+    ? findTopic(number?.digits, [...taught, ...topics])
     : topics.find(({ exercise }) => exercise && exercise.id === row.exercise);
   if (topic === undefined) return undefined;
   const { title, answers, questions } = topic.parts;
   const kinds = earlier.filter((each) => each.topic === topic).map(({ kind }) => kind);
-  if (verb === 'discuss') {
+  if (isNamed && verb === 'discuss') {
     const start = kinds.at(-1) === 'finish' ? answers : questions;
     return { row, topic, kind: 'discuss', start, limit: Infinity };
   }
-  if (verb === 'finish' || kinds.includes('exercise')) {
+  if (isNamed || kinds.includes('exercise')) {
     const limit = kinds.includes('discuss') ? answers : questions;
     return { row, topic, kind: 'finish', start: answers, limit };
   }
@@ -101,7 +108,7 @@ function claimExercise(
 
 /** Reads a link to a deck, `Welcome` or `Closing`. */
 function claimSlides(row: AgendaRow, topics: readonly TeachingTopic[]): Claim | undefined {
-  const words = stripMarkdown(row.what);
+  const words = plainWordsOf(row.what);
   const [, linked, anchor] = DECK_LINK.exec(row.what.replace(STOP_BEFORE, '')) ?? [];
   if (/^Welcome\b/i.test(words) && anchor === undefined) {
     const topic = topics.find(({ parts, isInCourse }) => isInCourse && parts.title > 0);

@@ -5,6 +5,7 @@ import { GAME_LINE } from './deck-stops.ts';
 import { isWriting, type TimetableRow } from './draft.ts';
 import type { TeachingMaterial } from './material.ts';
 import { CONTEST_ROW, HEADING_PREFIX } from './other-stops.ts';
+import { plainWordsOf } from './row-words.ts';
 import { stripMarkdown } from './sections.ts';
 
 /** A link to something other than an exercise or a deck. Such a row is meant to be a heading. */
@@ -20,7 +21,7 @@ export function listAgendaFaults(
     exercise && !isInCourse && planned.has(exercise.id) ? [digitsOf(exercise)] : [],
   );
   const headings = rows.filter(isOnlyHeading);
-  const contests = headings.filter(({ what }) => CONTEST_ROW.test(stripMarkdown(what)));
+  const contests = headings.filter(({ what }) => CONTEST_ROW.test(plainWordsOf(what)));
   const unknown = headings.filter((row) => !contests.includes(row) && !GUIDE_LINK.test(row.what));
   const hasHandOut = topics.some(({ isHandedOut }) => isHandedOut);
   const faults = [

@@ -10,6 +10,7 @@ import { findTopic } from './deck-rows.ts';
 import { draftTopic, projectStage } from './deck-stops.ts';
 import type { DraftStop } from './draft.ts';
 import { BETWEEN_DECK, type TeachingMaterial, type TeachingTopic } from './material.ts';
+import { isBreak, plainWordsOf } from './row-words.ts';
 import {
   joinParagraphs,
   pickLinkedSections,
@@ -23,8 +24,6 @@ export const CONTEST_ROW = /^Catch the bugs\b/i;
 /** How the id begins of a stop that only shows its row's words. */
 export const HEADING_PREFIX = 'row/';
 
-/** `Break`, `Coffee break` or `Lunch in the canteen`, but not `Break it` or `Break into groups`. */
-const BREAK = /^(?:(?:\w+ )?break(?! \w)|lunch|dinner|coffee|pause)\b/i;
 /** What an outage or a lab takes if no row of the agenda says so. */
 const PAGE_MINUTES = 10;
 const NO_CONTEST =
@@ -100,13 +99,13 @@ export function draftOtherRow(
   const linked = what.match(/(?<=exercises\/(?:outages\/)?)[\w-]+/g) ?? [];
   const played = linked.flatMap((name) => outages.filter(({ id }) => id === name));
   if (played.length > 0) return played.map((outage) => draftOutage(outage, words, guide));
-  if (CONTEST_ROW.test(words)) {
-    const topic = findTopic(/\d+/.exec(words)?.[0], topics);
+  if (CONTEST_ROW.test(plainWordsOf(what))) {
+    const topic = findTopic(/\d+/.exec(plainWordsOf(what))?.[0], topics);
     const stops = topic ? draftContest({ ...topic, title: words }) : [];
     return stops.length > 0 ? addScript(stops, guide) : [{ ...heading, notes: NO_CONTEST }];
   }
-  if (!BREAK.test(words)) return [heading];
-  const action = /^lunch/i.test(words) ? 'Start lunch' : 'Start the break';
+  if (!isBreak(what)) return [heading];
+  const action = /\blunch/i.test(words) ? 'Start lunch' : 'Start the break';
   return [{ ...heading, action, clock: 'break' }];
 }
 

@@ -154,6 +154,18 @@ describe("an instructor's own table", () => {
     expect(readNotes('30 | Exercise 08', cap)).toMatch(/^The replicas /);
   });
 
+  test.for([
+    ['Discuss exercise 2', 'Question 2'],
+    ['Discuss 2 in pairs', 'Question 2'],
+    ['Discuss 2 outages', 'Discuss 2 outages'],
+    ['Discuss 10 minutes', 'Discuss 10 minutes'],
+    ['Catch the bugs (10 min) of 02', 'Show Catch the bugs'],
+    ['10 minute break', 'Start the break'],
+    ['10 min reserve', undefined],
+  ])("tells an exercise's number from others in '%s'", ([what, action]) => {
+    expect(walk([`10 | ${what}`])[0]?.action).toBe(action);
+  });
+
   test('tells the arrival its time of day', () => {
     expect(listStops(schedule(['9:15 | 5 | Break']))[0]?.timeOfDay).toBe(9 * 60 + 15);
   });

@@ -2,7 +2,7 @@
 // begins when the row does, and the row's stops share its minutes.
 import { plural } from '../../../engine/text/plural.ts';
 import { deckNames } from '../../slides/deck-files.ts';
-import { type Agenda, type AgendaRow, nameAgenda, parseTime } from './agenda.ts';
+import { type Agenda, type AgendaRow, nameAgenda } from './agenda.ts';
 import { chosenAgenda, makeCourseAgenda } from './chosen-agenda.ts';
 import { draftDeckRows } from './deck-rows.ts';
 import { draftTopic, SLIDES_LINE } from './deck-stops.ts';
@@ -24,8 +24,9 @@ import {
   draftOtherRow,
   draftOutage,
 } from './other-stops.ts';
-import { stripMarkdown } from './sections.ts';
+import { plainWordsOf } from './row-words.ts';
 import type { DayPlan, DayStop } from './stop.ts';
+import { parseTime } from './typed-time.ts';
 
 /** One day of an agenda, with the stops of each row. */
 export interface Timetable {
@@ -76,7 +77,7 @@ export function makeTimetables(
   const allRows = days.flatMap(({ rows }) => rows);
   const deckRows = draftDeckRows(allRows, material.topics);
   const draftRow = (row: AgendaRow) => {
-    if (RESERVE.test(stripMarkdown(row.what))) return [];
+    if (RESERVE.test(plainWordsOf(row.what))) return [];
     const drafts = deckRows.get(row) ?? [];
     if (drafts.length === 0) return draftOtherRow(row, material, workshop);
     const later = allRows.slice(allRows.indexOf(row) + 1);
