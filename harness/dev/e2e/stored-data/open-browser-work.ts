@@ -7,7 +7,7 @@ import { scoreOf } from '../../../apps/playground/browser/site/points.ts';
 import { isAnswered, isStageDone } from '../../../apps/playground/browser/site/progress.ts';
 import { readBackup } from '../../../apps/playground/browser/work/backup-file.ts';
 import { mergeBackup } from '../../../apps/playground/browser/work/backup.ts';
-import { Drafts } from '../../../apps/playground/browser/work/drafts.ts';
+import type { Drafts } from '../../../apps/playground/browser/work/drafts.ts';
 import { SimulatedBrowser } from '../../../apps/playground/browser/work/simulated-browser.ts';
 import type { CodeVersion } from '../../../apps/playground/browser/work/versions.ts';
 import { brokenRules } from '../../../apps/tour/browser/wins.ts';
@@ -74,13 +74,10 @@ function readWork(drafts: Drafts) {
 function openBrowser({ localStorage, indexedDB }: BrowserData): Drafts {
   vi.stubGlobal('window', new EventTarget());
   onTestFinished(() => void vi.unstubAllGlobals());
-  const tab = new SimulatedBrowser(localStorage).openTab();
-  if (indexedDB === undefined) return tab;
-  const table = { ...indexedDB['kata']?.['versions'] } as Record<string, readonly CodeVersion[]>;
-  return new Drafts(tab.store, {
-    read: async (key) => table[key],
-    change: async (key, change) => void (table[key] = change(table[key])),
-  });
+  const browser = new SimulatedBrowser(localStorage);
+  for (const [key, versions] of Object.entries(indexedDB?.['kata']?.['versions'] ?? {}))
+    browser.storeList(key, versions as readonly CodeVersion[]);
+  return browser.openTab();
 }
 
 /** The reader of "Catch the bugs" takes its exercise from the page while it's imported. */
