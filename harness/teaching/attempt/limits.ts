@@ -12,15 +12,15 @@ export const LIMITS = {
   linkBytes: 1_000_000,
   /** What's unpacked from one `my-kata.zip`. A hundred versions of every exercise take less than half of it. */
   downloadBytes: 100_000_000,
-  /** An archive of hand-ins, and all that's unpacked from it. A zipped checkout with its packages takes about 85 MB. */
+  /** What's unpacked or searched for one hand-in. A zipped checkout with its packages takes about 85 MB. */
   archiveBytes: 300_000_000,
-  /** Files and folders in a ZIP. A checkout with its packages has about 10,000. */
+  /** Files and folders in one person's ZIP. A checkout with its packages has about 10,000. */
   zipEntries: 200_000,
   /** Files and folders outside a ZIP's `node_modules`, `.git` and `harness`. These stay in memory, at about 4 kB each. */
   ownZipEntries: 50_000,
   /** Archives inside one hand-in. This stops an archive that contains itself. */
   innerArchives: 20,
-  /** Source files in a folder of hand-ins that aren't the kata's. Each takes milliseconds to tell from an attempt. */
+  /** Source files in one hand-in that aren't the kata's. Each takes milliseconds to tell from an attempt. */
   sourceFiles: 5_000,
   /** A file of a hand-in that's copied for the instructor to read, such as a PDF. */
   documentBytes: 50_000_000,

@@ -20,10 +20,19 @@ configure({ useWebWorkers: false });
 export interface ZipEntry {
   /** Its path. A folder's ends with a slash. */
   readonly name: string;
+  /** If not, each letter of its name beyond ASCII is a guess. */
+  readonly isUnicode: boolean;
   /** In bytes, unpacked. */
   readonly size: number;
   /** Unpacks the content, or throws an error that says why it can't. With a `length`, only so many bytes are needed. */
   read(length?: number): Promise<Uint8Array>;
+}
+
+/** For a ZIP with several people's work, which one of them mustn't push past a limit. */
+interface ListOptions {
+  readonly maxEntries?: number;
+  /** If there are too many entries to keep, the folder that has most of them is left out, and added to this set. */
+  readonly crowded?: Set<string>;
 }
 
 /** A ZIP with these files, by their paths. `date` is the time that each of them gets. */
@@ -40,9 +49,7 @@ export async function writeZip(
 }
 
 /**
- * Lists a ZIP's entries. Those in `node_modules`, `.git` and `harness` are left out, because they're many and hold nobody's
- * answers. Files are unpacked on demand, up to `maxBytes` in all. A name that isn't Unicode is read in code page 437, as
- * the format prescribes.
+ * Lists the entries of one person's ZIP. Files are unpacked on demand, up to `maxBytes` in all.
  *
  * @throws an error that says why it can't be read
  */
@@ -50,43 +57,85 @@ export async function readZip(
   file: Blob | Uint8Array,
   maxBytes: number,
 ): Promise<readonly ZipEntry[]> {
-  const entries = await listEntries(file).catch((error: unknown) => {
-    throw error instanceof ArchiveTooLarge ? error : new Error(CUT_OR_DAMAGED);
-  });
-  const filled = entries.filter(({ uncompressedSize }) => uncompressedSize > 0);
-  if (filled.length > 0 && filled.every(({ encrypted }) => encrypted)) throw new Error(PASSWORD);
+  return sharingLimit(await listZip(file), maxBytes);
+}
+
+/** The same entries, of which only `maxBytes` can be unpacked in all. */
+export function sharingLimit(entries: readonly ZipEntry[], maxBytes: number): readonly ZipEntry[] {
   let left = maxBytes;
   return entries.map((entry) => ({
-    name: entry.filename,
-    size: entry.uncompressedSize,
+    ...entry,
     async read(length) {
-      if (length === undefined && entry.uncompressedSize > left)
+      if (length === undefined && entry.size > left)
         throw new ArchiveTooLarge(formatBytes(maxBytes));
-      if (length === undefined) left -= entry.uncompressedSize;
-      return unpack(entry, length);
+      if (length === undefined) left -= entry.size;
+      return entry.read(length);
     },
   }));
 }
 
-async function listEntries(file: Blob | Uint8Array): Promise<readonly Entry[]> {
+/**
+ * Lists a ZIP's entries. Those in `node_modules`, `.git` and `harness` are left out, because they're many and hold nobody's
+ * answers. A name that isn't Unicode is read in code page 437, as the format prescribes.
+ *
+ * @throws an error that says why it can't be read
+ */
+export async function listZip(
+  file: Blob | Uint8Array,
+  options: ListOptions = {},
+): Promise<readonly ZipEntry[]> {
+  const entries = await listEntries(file, options).catch((error: unknown) => {
+    throw error instanceof ArchiveTooLarge ? error : new Error(CUT_OR_DAMAGED);
+  });
+  const filled = entries.filter(({ uncompressedSize }) => uncompressedSize > 0);
+  if (filled.length > 0 && filled.every(({ encrypted }) => encrypted)) throw new Error(PASSWORD);
+  return entries.map((entry) => ({
+    name: entry.filename,
+    isUnicode: entry.filenameUTF8,
+    size: entry.uncompressedSize,
+    read: (length) => unpack(entry, length),
+  }));
+}
+
+async function listEntries(
+  file: Blob | Uint8Array,
+  { maxEntries = LIMITS.zipEntries, crowded }: ListOptions,
+): Promise<readonly Entry[]> {
   const reader = file instanceof Blob ? new BlobReader(file) : new Uint8ArrayReader(file);
   // No name is ever used as a path on the disk, so none is dangerous.
   const zip = new ZipReader(reader, { strictness: 'tolerant', checkCrc32: true });
   // zip.js ignores what this callback throws, so the loop checks the total.
   let total = 0;
   const onprogress = (_: number, all: number) => void (total = all);
-  const entries: Entry[] = [];
+  let entries: Entry[] = [];
   const bulky = new Set<string>();
   for await (const entry of zip.getEntriesGenerator({ onprogress })) {
+    if (total > maxEntries) throw new ArchiveTooLarge(`${count(maxEntries)} files`);
+    if (crowded?.values().some((it) => entry.filename.startsWith(it))) continue;
     // One entry of such a folder stays, to show that somebody has handed in something.
     const [folder] = BULKY.exec(entry.filename) ?? [];
     if (folder === undefined || !bulky.has(folder)) entries.push(entry);
     if (folder !== undefined) bulky.add(folder);
-    if (total > LIMITS.zipEntries) throw new ArchiveTooLarge(`${count(LIMITS.zipEntries)} files`);
-    if (entries.length > LIMITS.ownZipEntries)
-      throw new ArchiveTooLarge(`${count(LIMITS.ownZipEntries)} files`);
+    if (entries.length <= LIMITS.ownZipEntries) continue;
+    const fullest = crowded && folderWithMost(entries);
+    if (!fullest) throw new ArchiveTooLarge(`${count(LIMITS.ownZipEntries)} files`);
+    crowded.add(fullest);
+    // Here too, one entry stays.
+    const first = entries.find(({ filename }) => filename.startsWith(fullest));
+    entries = entries.filter((it) => it === first || !it.filename.startsWith(fullest));
   }
   return entries;
+}
+
+/** The path of the innermost folder that has more than half of these entries. Empty if there is none. */
+function folderWithMost(entries: readonly Entry[]): string {
+  // In sorted order, the entries of such a folder include the middle one.
+  const names = entries.map(({ filename }) => filename).toSorted();
+  const middle = names[names.length >> 1]!;
+  const folders = [...middle.matchAll(/[\\/]/g)].map(({ index }) => middle.slice(0, index + 1));
+  const hasMost = (folder: string) =>
+    2 * names.filter((name) => name.startsWith(folder)).length > names.length;
+  return folders.slice(0, MAX_DEPTH).findLast(hasMost) ?? '';
 }
 
 async function unpack(entry: Entry, length = Infinity): Promise<Uint8Array> {
@@ -102,11 +151,18 @@ async function unpack(entry: Entry, length = Infinity): Promise<Uint8Array> {
     },
   });
   await entry.getData(sink).catch(({ message }: Error) => {
-    if (end <= length) throw new Error(message === ERR_UNSUPPORTED_COMPRESSION ? RARE : DAMAGED);
+    if (end > length) return;
+    if (entry.compressionMethod === DEFLATE64) throw new Error(IN_DEFLATE64);
+    throw new Error(message === ERR_UNSUPPORTED_COMPRESSION ? RARE : DAMAGED);
   });
   return content;
 }
 
 const BULKY = /^(?:.*?[\\/])??(?:node_modules|\.git|harness)[\\/]/;
+/** No hand-in lies deeper in a ZIP, and a name may have thousands of slashes. */
+const MAX_DEPTH = 20;
+/** The number of a method of compression. Only `grade` loads the code for it, because that would make the page larger. */
+const DEFLATE64 = 9;
+const IN_DEFLATE64 = "its compression Deflate64 can't be read here, so unpack it yourself";
 const PASSWORD = 'it has a password, so unpack it yourself';
 const RARE = 'it has a rare compression, so unpack it yourself';

@@ -123,7 +123,9 @@ describe('archives', () => {
     '%s',
     async (command, { file, people }) => {
       const rows = Object.fromEntries(people.map((name) => [`${file}/${name}`, 'mine']));
-      expect(await found({ [file]: sample(command) })).toEqual({ ...rows, leftOut: [] });
+      const aboutNames = expect.stringContaining('is a guess');
+      const leftOut = command.includes('code page') ? [aboutNames] : [];
+      expect(await found({ [file]: sample(command) })).toEqual({ ...rows, leftOut });
     },
   );
 

@@ -29,11 +29,14 @@ export function submittersIn(metadata: Item): ReadonlyMap<string, readonly Submi
     // In this schema every value is a string, so a student number keeps its leading zeros.
     const documents = parseAllDocuments(metadata.read().toString(), {
       schema: 'failsafe',
+      customTags: [BINARY],
       logLevel: 'error',
     });
     if (documents.length === 0 || documents.some(({ errors }) => errors.length > 0))
       return undefined;
-    const all = v.parse(Metadata, Object.assign({}, ...documents.map((it) => it.toJS())));
+    // An alias shares its value, and nothing here walks through what it repeats, so their number needs no limit.
+    const values = documents.map((it) => it.toJS({ maxAliasCount: -1 }));
+    const all = v.parse(Metadata, Object.assign({}, ...values));
     return Object.entries(all).map(([folder, submission]) => {
       const submitters = submission[':submitters'].map((it) => ({
         name: it[':name']?.trim() || folder,
@@ -48,6 +51,11 @@ export function submittersIn(metadata: Item): ReadonlyMap<string, readonly Submi
   );
 }
 
+/** A text with this tag is in base64. */
+const BINARY = {
+  tag: '!binary',
+  resolve: (text: string) => Buffer.from(text, 'base64').toString(),
+};
 const Text = v.nullable(v.string());
 /** The keys are Ruby's symbols. */
 const Metadata = v.record(

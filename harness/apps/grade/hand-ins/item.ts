@@ -20,6 +20,10 @@ export interface Item {
   read(length?: number): Buffer;
   /** Only for a file in a ZIP, where `read` only has what this has unpacked before. If that fails, `read` says why. */
   unpack?(length?: number): Promise<void>;
+  /** Only for a large file in a ZIP: the temporary file that `unpack` has made of it. */
+  unpackedAt?(): string | undefined;
+  /** Only for a file that stands for many, which are past a limit together: why none of them is read. */
+  readonly refusal?: string;
 }
 
 export function itemAt(path: string): Item {
@@ -49,10 +53,12 @@ export function itemsIn(folder: Item | undefined): readonly Item[] {
   return items.toSorted((a, b) => (a.name < b.name ? -1 : Number(a.name > b.name)));
 }
 
-/** Gets a folder's files ready to be read. Of one that's too long for an attempt, the start is enough to tell its format. */
+/** Gets a folder's files ready to be read. Of one that can't be an attempt or a list, the start is enough to tell its format. */
 export async function unpackFiles(items: readonly Item[]): Promise<void> {
-  for (const item of items)
-    await item.unpack?.(item.size > LIMITS.attemptBytes ? START_BYTES : undefined);
+  for (const item of items) {
+    const isText = item.size <= LIMITS.attemptBytes && TEXT.test(item.name);
+    await item.unpack?.(isText ? undefined : START_BYTES);
+  }
 }
 
 /** Throws an error whose message completes the sentence "… isn't graded: …" for the instructor. */
@@ -64,5 +70,6 @@ export function refuseItem(why: string): never {
 export const MAX_LEVELS = 100;
 /** So many bytes at the start of a file are enough to tell its format. A tar file needs the most, a whole block. */
 export const START_BYTES = 512;
+const TEXT = /\.(?:[mc]?ts|tsx|txt|json|csv)$/i;
 /** `__MACOSX` has the same folders as the archive that it came with, but no code. */
 const NO_WORK = /^(\.|node_modules$|__MACOSX$)/;

@@ -3,6 +3,7 @@
 import { basename, join } from 'node:path';
 import type { Exercise } from '../../../workspace/exercises/catalog.ts';
 import { formatBytes, LIMITS } from '../../../teaching/attempt/limits.ts';
+import { withoutGuesses } from './guessed-names.ts';
 
 /** A path that can lead into archives: the path on the command line, followed by the names from there to an item. */
 export type Way = readonly [typed: string, ...names: string[]];
@@ -13,7 +14,8 @@ export function joinWay(way: Way): string {
 
 /** The two names of a file that was graded: the instructor's, and the one for its student. */
 export function nameGradedFile(way: Way): { readonly path: string; readonly name: string } {
-  return { path: joinWay(way), name: way.slice(1).join('/').normalize('NFC') || basename(way[0]) };
+  const name = withoutGuesses(way.slice(1).join('/').normalize('NFC')) || basename(way[0]);
+  return { path: joinWay(way), name };
 }
 
 /** Whether `way` leads to `outer`, or to something inside it. */

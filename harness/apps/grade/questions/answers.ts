@@ -3,6 +3,7 @@
 // question again by a key, which is a hash of the files that the question was about.
 import { createHash } from 'node:crypto';
 import type { Exercise } from '../../../workspace/exercises/catalog.ts';
+import { withoutGuessMarks } from '../hand-ins/guessed-names.ts';
 
 /** The letter that the instructor has chosen, as an index from 0, and the text behind it in that row. */
 export interface ChosenCandidate {
@@ -29,7 +30,9 @@ export interface QuestionSubject {
 /** A question's key. It changes with anything that the question is about, so an old answer never settles a new hand-in. */
 export function questionKey(parts: readonly (string | Buffer)[]): string {
   const hash = createHash('sha256');
-  for (const part of parts) hash.update(`${part.length}:`).update(part);
+  // The marks after a name's guessed letters are only for people, and mustn't change the keys in a stored table.
+  for (const part of parts.map((it) => (typeof it === 'string' ? withoutGuessMarks(it) : it)))
+    hash.update(`${part.length}:`).update(part);
   // The letter keeps a spreadsheet from reading 12e4 as a number.
   return `q${hash.digest('hex').slice(0, 12)}`;
 }

@@ -6,6 +6,7 @@ import { workingDirectory } from '../../../workspace/exercises/typed-path.ts';
 import type { ChosenCandidates } from '../questions/answers.ts';
 import type { ReturnAddress } from '../feedback/return-address.ts';
 import { type LeftOut, joinWay, type GradingQuestion } from '../hand-ins/left-out.ts';
+import { hasGuess, UNKNOWN_CODE_PAGE } from '../hand-ins/guessed-names.ts';
 import { uploadOn } from '../hand-ins/platforms.ts';
 import { likelyOwners, type OwnerQuestion, ownerQuestion } from '../questions/owners.ts';
 import { GroupSources } from './group-sources.ts';
@@ -117,7 +118,8 @@ export function matchRoster(
       continue;
     }
     const subject = `${row.submitter ? `${row.submitter.name} of ` : ''}${joinWay(row.way)}`;
-    const text = `${subject} fits ${students.map(called).join(' and ') || `nobody in ${roster.file}`}.`;
+    const cause = hasGuess(subject) ? `, perhaps because ${UNKNOWN_CODE_PAGE}` : '';
+    const text = `${subject} fits ${students.map(called).join(' and ') || `nobody in ${roster.file}`}${cause}.`;
     const likely = students[0]
       ? students
       : likelyOwners(row, roster.students, (it) => present.has(it));

@@ -5,6 +5,7 @@ import { basename } from 'node:path';
 import { hasDownloadName } from '../../../teaching/attempt/download.ts';
 import { ARCHIVE } from '../hand-ins/archive.ts';
 import type { Submitter } from '../hand-ins/gradescope-export.ts';
+import { hasGuess, withoutGuesses, withoutGuessMarks } from '../hand-ins/guessed-names.ts';
 import { uploadOn } from '../hand-ins/platforms.ts';
 import type { Roster, Student } from './roster.ts';
 import type { Work } from '../hand-ins/work.ts';
@@ -71,13 +72,25 @@ export class RosterIndex {
     if (team) return [team];
     const named = uploadOn(way);
     const student = this.#byId.get(named?.id ?? '');
+    const alike = this.#fittingAnyLetters(upload?.name ?? '');
+    if (student && alike.some(({ students, group }) => !group && students[0] === student))
+      return [{ students: [student] }];
+    if (upload && alike.some(({ group }) => group)) {
+      const teams = this.#ownersOfGuess(upload.name) ?? [];
+      // Only in Canvas is the id of a group's upload always a member's.
+      if (teams.length === 1 || upload.platform !== 'Canvas') return teams;
+    }
     if (named?.id && named.platform === this.#platform) {
       const isTeam = student?.group && named.name.startsWith(`${student.group}-`);
       if (student) return [{ students: [student], group: isTeam ? student.group : undefined }];
       if (upload) return [];
     }
     const parts = upload ? [upload.name] : [name ?? '', ...way.slice(1), basename(way[0])];
-    const owners = parts.map((part) => this.#namedIn(part)).find((it) => it.length > 0) ?? [];
+    const ownersIn = (part: string) => {
+      const owners = this.#namedIn(part);
+      return this.#ownersOfGuess(part) ?? (owners.length > 0 ? owners : undefined);
+    };
+    const owners = parts.values().map(ownersIn).find(Boolean) ?? [];
     const withId = owners.filter(({ students }) => students[0] === student);
     return withId.length > 0 ? withId : owners;
   }
@@ -90,6 +103,43 @@ export class RosterIndex {
       aliases.slice(this.#platform ? 1 : 0).some((it) => keys.has(it.toLowerCase())),
     );
     return known.length > 0 ? known : this.#students.filter((it) => isSameName(it.name, name));
+  }
+
+  /**
+   * Whom a name with guessed letters belongs to. A student number in it decides. Otherwise the guess only counts if it
+   * spells the one name on the list that would fit with any letters. Undefined if no name would, as with `Übung 1`.
+   */
+  #ownersOfGuess(text: string): readonly Owner[] | undefined {
+    const alike = this.#fittingAnyLetters(text);
+    if (alike.length === 0) return undefined;
+    const numbers = wordsIn(text).filter((word) => /\d/.test(word));
+    const byNumber = this.#namedIn(numbers.join(' '));
+    if (byNumber.length === 1 && alike.includes(byNumber[0]!)) return byNumber;
+    const all = [...new Set([...alike, ...this.#namedIn(text)])];
+    return all.length > 1 || this.#namedIn(withoutGuessMarks(text)).includes(all[0]!) ? all : [];
+  }
+
+  /** Those whom a text would name, if other letters stood in place of the guessed ones. */
+  #fittingAnyLetters(text: string): readonly Owner[] {
+    if (!hasGuess(text)) return [];
+    const words = wordsIn(text.replace(ARCHIVE, '')).slice(0, MAX_WORDS);
+    const runs = words.flatMap((_, start) =>
+      words.slice(start).map((_word, more) => words.slice(start, start + more + 1).join('')),
+    );
+    // A letter such as ø may be listed as o or oe. A longer row of bytes is in another script.
+    const patterns = runs
+      .filter((run) => run.length > 2 && run.length <= MAX_LETTERS && hasGuess(run))
+      .map((run) =>
+        run.replaceAll(/\uFFFD+/g, ({ length }) =>
+          length > 2 ? `\\P{ASCII}{1,${3 * length}}` : '.{1,2}',
+        ),
+      );
+    if (patterns.length === 0) return [];
+    const pattern = new RegExp(`^(?:${patterns.join('|')})$`, 'u');
+    const fitting = [...this.#byName, ...this.#groupsByLetters].filter(([key]) =>
+      pattern.test(key),
+    );
+    return [...new Set(fitting.flatMap(([, owners]) => [...owners]))];
   }
 
   #namedIn(text: string): readonly Owner[] {
@@ -141,10 +191,15 @@ function plainSpellingOf(name: string): string {
   return wordsIn(name).join('');
 }
 
+/** A guessed letter stays in its word as U+FFFD, or `S¢ren` would name somebody who is called Ren. */
 function wordsIn(text: string): readonly string[] {
-  const bare = text
+  const bare = withoutGuesses(text, '\uFFFD')
     .normalize('NFD')
     .replaceAll(/[\u0300-\u036F]/g, '')
     .toLowerCase();
-  return bare.match(/[\p{L}\p{M}\p{N}]+/gu) ?? [];
+  return bare.match(/[\p{L}\p{M}\p{N}\uFFFD]+/gu) ?? [];
 }
+
+/** No person's name has more, and they bound the time that a file's name can take. */
+const MAX_WORDS = 12;
+const MAX_LETTERS = 60;
