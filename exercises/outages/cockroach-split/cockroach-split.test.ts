@@ -24,6 +24,12 @@ drawnAs<Message>({
     ranges: ({ spans }) => `I have ${spans.map(named).join(' and ')}`,
     clean: ({ span }) => `clean ${named(span)}`,
   },
+  stands({ fields }) {
+    const { words, ranges, asked } = fields as Partial<Server & Cleaner>;
+    if (asked) return { is: asked.length > 0 ? `cleans ${asked.join(' and ')}` : 'knows no range' };
+    const uses = ranges?.map((it) => `${named(it)} uses ${it.inUse.join(', ') || 'nothing'}`);
+    return uses && { is: `has ${words?.join(', ') || 'nothing'}`, also: uses.join(', and ') };
+  },
   explains(run) {
     const clean = run.delivered('clean').last;
     const split = run.events('step').before(clean).last;

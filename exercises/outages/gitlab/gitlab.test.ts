@@ -17,6 +17,11 @@ drawnAs<Message>({
     change: ({ number }) => `change ${number}`,
   },
   timeouts: () => 'cleans up its log',
+  stands({ fields }) {
+    const { log, has = {} } = fields as Partial<Primary>;
+    const copies = Object.entries(has).map(([id, number]) => `${id} is at ${number}`);
+    return log && { is: `its log has ${log.join(', ') || 'nothing'}`, also: copies.join(', ') };
+  },
   explains(run) {
     const changes = run.sent('change');
     const findMissing = (id: string) =>

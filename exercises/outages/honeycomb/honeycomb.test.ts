@@ -65,6 +65,11 @@ drawnAs<Message>({
     end: ({ visit }) => `end of ${visit}`,
     join: () => 'let me join',
   },
+  stands({ fields }) {
+    const { servers, owners = {} } = fields as Partial<Router>;
+    const shares = Object.entries(owners).map(([partition, id]) => `${id} owns ${partition}`);
+    return servers && { is: `knows ${servers.length} servers`, also: shares.join(', ') };
+  },
   explains(run) {
     const end = run.sent('end').last;
     const { visit } = end.message;

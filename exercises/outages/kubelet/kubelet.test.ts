@@ -8,6 +8,13 @@ drawnAs<Message>({
     status: ({ version, time }) => `version ${version} at ${time} s`,
   },
   timeouts: () => 'cleans up, and has room again',
+  stands({ fields: { version, since, clock, told, room, shows } }) {
+    const status = (it?: Kubelet['told']) =>
+      it?.version ? `version ${it.version} at ${it.time} s` : 'nothing';
+    if (shows) return { is: `has room for ${room}`, also: `shows ${status(shows)}` };
+    const also = `clock ${clock} s, last told ${status(told)}`;
+    return told && { is: `version ${version} since ${since} s`, also };
+  },
   explains(run) {
     const routine = run.events('step').first;
     const [known, repeat] = [

@@ -56,6 +56,12 @@ drawnAs<Message>({
     add: ({ item }) => `add ${item}`,
     copy: ({ list }) => `my list is ${list.items.join(', ')}`,
   },
+  stands({ fields }) {
+    const lists = (fields as Partial<Server>).lists?.map(
+      ({ items, changes }) => `${items.join(', ')} (east ${changes.east}, west ${changes.west})`,
+    );
+    return lists && { is: `has ${lists.join(' and ') || 'no list'}` };
+  },
   explains(run) {
     const copy = run.delivered('copy').last;
     const { from, to, message } = copy;

@@ -64,8 +64,14 @@ describe.each(askedOutages.map((each) => [each.id, each] as const))(
         onFailure: ({ trace }) => (route = routeOf(guarantee, trace)),
       });
       assert(route, 'Do two different steps read the same?');
-      const { sentence, turns } = walkThrough(guarantee, route);
+      const { sentence, turns, trace } = walkThrough(guarantee, route);
       expect(sentence).toBe(picture?.sentence);
+      const hasViews = trace.entries.some(({ stands }) => stands);
+      const fields = hasViews ? [] : trace.entries.flatMap((entry) => entry.fields ?? []);
+      assert(
+        !OUR_OUTAGES.includes(id) || !fields.flat().some((text) => `${text}`.includes('{')),
+        'A field holds an object, which is hard to read on a phone. Describe its process with `stands` in `drawnAs`.',
+      );
       const forks = turns.filter(({ choices }) => choices.length > 1).length;
       assert(
         forks > 3,
