@@ -30,7 +30,9 @@ export const questions: readonly LabQuestion<Settings, Facts>[] = [
     question: 'Can the client end the storm by waiting longer before it retries?',
     start: { policy: 'backoff', pauseMs: 1_000 },
     free: ['stretch'],
-    goals: ({ facts }) => ({ 'The outage ends': facts.ends === 'up' }),
+    goals: ({ facts }) => ({
+      'The outage ends, with none of its retries still to come': facts.ends === 'up',
+    }),
     hint: 'The tries have to stay below the dashed line. What does a longer wait do to their number?',
     answer: 'impossible',
     explanations: [

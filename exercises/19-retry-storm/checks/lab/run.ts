@@ -27,15 +27,24 @@ export const STEP_MS = 500;
 /** The share of all tries that the network loses. Without any loss, never retrying would look best. */
 export const LOSS = 0.05;
 
-/** Returns the function that plays a run, and gives the counters of each `STEP_MS`. */
+export interface LabRun {
+  /** The counters of each `STEP_MS`. */
+  readonly steps: readonly Second[];
+  /** For each retry that's due after the run's end, when the try before it failed. */
+  readonly postponedAtMs: readonly number[];
+}
+
+/** Returns the function that plays a run. */
 export function playerOf(attempt: Attempt) {
   const { YourServer, CarelessServer } = serversOf(attempt);
   const policies = policiesOf(attempt);
-  return ({ policy, stretch, pauseMs, rate, sheds }: Settings, seed: number): readonly Second[] => {
+  return ({ policy, stretch, pauseMs, rate, sheds }: Settings, seed: number): LabRun => {
     const load = new Load();
     load.conditions = { ...CALM, rate, failing: LOSS };
+    const postponedAtMs: number[] = [];
+    const Client = stretched(policies[policy], stretch, postponedAtMs);
     const world = simulate<Process>({
-      ...cluster(load, stretched(policies[policy], stretch), sheds ? YourServer : CarelessServer),
+      ...cluster(load, Client, sheds ? YourServer : CarelessServer),
       faults:
         pauseMs > 0
           ? [{ kind: 'pause', process: 'server', atMs: PAUSE_AT_MS, forMs: pauseMs }]
@@ -48,7 +57,7 @@ export function playerOf(attempt: Attempt) {
       world.runFor(STEP_MS);
       load.endSecond();
     }
-    return load.seconds;
+    return { steps: load.seconds, postponedAtMs };
   };
 }
 
@@ -73,11 +82,15 @@ function policiesOf(attempt: Attempt): Record<Settings['policy'], ClientClass> {
   };
 }
 
-function stretched(Client: ClientClass, stretch: number): ClientClass {
-  if (stretch === 1) return Client;
+/** Multiplies a client's waits, and adds those that outlast the run to `postponedAtMs`. */
+function stretched(Client: ClientClass, stretch: number, postponedAtMs: number[]): ClientClass {
   return class extends Client {
     override delay(failure: Failure): number {
-      return stretch * super.delay(failure);
+      const ownMs = super.delay(failure);
+      // Whatever isn't a number has to reach the check of delays as it is.
+      const waitMs = stretch === 1 ? ownMs : stretch * ownMs;
+      if (this.now() + waitMs > RUN_MS) postponedAtMs.push(this.now());
+      return waitMs;
     }
   };
 }
