@@ -18,7 +18,7 @@ export interface Scene {
   /** The indexes of its first and its last entry in the trace. */
   readonly first: number;
   readonly last: number;
-  /** The virtual time at its end, which may be later than its last entry. */
+  /** The virtual time of its picture, which may be later than its last entry. */
   readonly endMs: number;
   /** Shown instead of the scene's messages, if there are too many to follow. */
   readonly chart?: Chart | undefined;
@@ -53,6 +53,7 @@ export class Director<P extends Process<never> = Process<never>, Message = unkno
   /** The events that `waitFor` has returned in this scene. */
   readonly #awaited = new Set<TraceEvent>();
   readonly #quorums: OutlinedQuorum[] = [];
+  #picture: Pick<Scene, 'last' | 'endMs'> | undefined;
   readonly #cuts: (readonly [links: Links, text: string])[] = [];
 
   constructor(world: Simulation<P>, onScene: (scene: Scene) => void) {
@@ -93,10 +94,18 @@ export class Director<P extends Process<never> = Process<never>, Message = unkno
   scene = (part: Scene['part'], caption: string, chart?: Chart): void => {
     if (this.#awaited.size === 0 && FAULTS.every((kind) => this.seen(kind).length === 0))
       throw new Error(`The scene "${caption}" is tied to no event. Call waitFor before it.`);
-    const [first, last] = [this.#sceneStart, this.world.trace.length - 1];
+    const [first, picture] = [this.#sceneStart, this.#picture ?? this.#pictureIn(0)];
     this.skip();
     const quorums = this.#quorums.length > 0 ? this.#quorums.splice(0) : undefined;
-    this.#onScene({ part, caption, first, last, endMs: this.world.nowMs, chart, quorums });
+    this.#onScene({ part, caption, first, ...picture, chart, quorums });
+  };
+
+  /**
+   * Takes this scene's picture now, and not at its end, with the timers as they'll be `laterMs` from now. Whoever takes
+   * over still begins at the scene's end, so links to such games stay valid.
+   */
+  takePicture = (laterMs = 0): void => {
+    this.#picture = this.#pictureIn(laterMs);
   };
 
   /** Draws a frame around a quorum in this scene. Call it twice, from left to right, to show how two quorums overlap. */
@@ -108,6 +117,7 @@ export class Director<P extends Process<never> = Process<never>, Message = unkno
   skip = (): void => {
     this.#sceneStart = this.world.trace.length;
     this.#awaited.clear();
+    this.#picture = undefined;
   };
 
   /** Loses each such message that's on its way. There has to be one. */
@@ -139,6 +149,10 @@ export class Director<P extends Process<never> = Process<never>, Message = unkno
   heal = (): void => {
     for (const [links, text] of this.#cuts.splice(0)) this.world.heal(links, text);
   };
+
+  #pictureIn(laterMs: number): Pick<Scene, 'last' | 'endMs'> {
+    return { last: this.world.trace.length - 1, endMs: this.world.nowMs + laterMs };
+  }
 
   #eventsFrom<Kind extends TraceKind>(first: number, kind: Kind) {
     const events = this.world.trace.events.slice(first).filter((event) => event.kind === kind);

@@ -40,6 +40,22 @@ test('a scene has to be tied to an event', () => {
   expect(trouble).toContain('The scene "All is well." is tied to no event.');
 });
 
+test("a scene's picture can be from before its end", () => {
+  const { trace, scenes } = playTour({
+    ...tour,
+    script({ waitFor, scene, takePicture }) {
+      waitFor('a serve', 'send');
+      takePicture(0.5);
+      waitFor('the ball', 'deliver');
+      scene('calm', 'Anna serves.');
+    },
+  });
+  expect(scenes).toMatchObject([{ endMs: 0.5 }]);
+  expect(trace.entries.slice(0, scenes[0]!.last + 1).map(({ kind }) => kind)).not.toContain(
+    'deliver',
+  );
+});
+
 test('hidden events and fields are gone, and the scenes still end at their events', () => {
   const { trace, scenes } = playTour({
     ...tour,
