@@ -201,8 +201,12 @@ function eventShape(viewport: Viewport, row: number): string {
   const x = xOf(viewport, column);
   const { side, rise, room } = placeOfText(viewport, row, entry, said);
   const anchor = side > 0 ? '' : ' text-anchor="end"';
-  const text = `<text x="${round(x + side * gapOf(viewport, entry, side))}" y="${round(y + rise)}"${anchor}>${cut(said, room)}</text>`;
-  return `${open}${symbol(entry, x, y)}${text}</g>`;
+  const [textX, textY] = [round(x + side * gapOf(viewport, entry, side)), round(y + rise)];
+  const text = `<text x="${textX}" y="${textY}"${anchor}>${cut(said, room)}</text>`;
+  // Arrows of other events come from all sides, so no place is safe from them. They pass behind this plate.
+  const plateWidth = round(Math.max(0, Math.min(room, said.length * LETTER_WIDTH)));
+  const plate = `<rect class="plate" x="${round(side > 0 ? textX : textX - plateWidth)}" y="${textY - 10}" width="${plateWidth}" height="13"/>`;
+  return `${open}${plate}${symbol(entry, x, y)}${text}</g>`;
 }
 
 /** The gap between the lifeline and the text. It leaves room for the × of a lost message. */

@@ -31,6 +31,9 @@ svg .tip { fill: currentColor; }
 svg .cross { stroke: var(--broken); stroke-width: 2.2; fill: none; }
 svg .lost .line, svg .again .line, svg .going .line { stroke-dasharray: 5 4; }
 svg .event { cursor: pointer; }
+svg .plate { fill: var(--ground); }
+svg .marked .plate { fill: var(--broken-soft); }
+svg .current .plate { fill: var(--line); }
 svg .event .dot, svg .event circle { fill: var(--ink); }
 svg .event .sign { stroke: var(--broken); stroke-width: 2; fill: none; }
 svg .event.restart .sign { stroke: var(--holds); }
