@@ -56,7 +56,7 @@ export const inSyncReplicas: Formatter<Message> = {
         is:
           got?.type === 'Confirmed'
             ? `${got.value} is confirmed`
-            : before.is || 'nothing confirmed',
+            : before.is || 'no confirmation yet',
       };
     const partition = fields['partition'] as Partition | undefined;
     if (partition === undefined) return undefined;
@@ -71,7 +71,8 @@ export const inSyncReplicas: Formatter<Message> = {
       isSure: offset < mark,
     }));
     if (isDown || !leader) return { is: 'knows no leader', also: `mark ${mark}`, has };
-    if (leader !== process) return { is: `follower in epoch ${epoch}`, also: `mark ${mark}`, has };
+    if (leader !== process)
+      return { is: `follower in epoch ${epoch}`, also: `mark ${mark}`, leads: false, has };
     return { is: `leader in epoch ${epoch}`, also: `mark ${mark}, ISR ${isr}`, leads: true, has };
   },
   overview: { title: 'Logs by then (epoch:record):', line: showSavedLog },

@@ -158,7 +158,10 @@ export const tour: Tour<Process<never>, Message> = {
   },
 };
 
-/** The sentence for a confirmed record that isn't on the disk of the controller's leader. */
+/**
+ * The sentence for a confirmed record that isn't on the disk of the controller's leader. The game ends at once, so the
+ * producer may not have the confirmation yet, and the brokers may not know of the election.
+ */
 function findLoss(trace: Trace) {
   const { leader } = findPartition(trace);
   const saved = trace
@@ -168,7 +171,7 @@ function findLoss(trace: Trace) {
   for (const sent of trace.all('send')) {
     const message = sent.message as Message;
     if (message.type === 'Confirmed' && log[message.offset]?.value !== message.value)
-      return `${message.value} was confirmed, but the leader ${leader} doesn't have it.`;
+      return `The confirmation of ${message.value} has gone out, but ${leader} is elected as the next leader without that record.`;
   }
   return undefined;
 }

@@ -113,6 +113,22 @@ describe.skipIf(lacksChromium)(`the board${ifSkipped}`, () => {
     expect(await lastMove()).toBe(`a copy of ${next}`);
   });
 
+  test('the second half of a double click makes no move', async () => {
+    const [start] = await positionsOf('06', 'forgets its vote');
+    await show(start!);
+    const timers = page.locator('.timers button');
+    await timers.first().click();
+    await timers.last().hover();
+    await page.mouse.down({ clickCount: 2 });
+    await page.mouse.up({ clickCount: 2 });
+    expect(await lastMove()).toBe('s1: election timeout');
+  });
+
+  test('a log that stays empty has its row', async () => {
+    await show((await positionsOf('26', 'what two brokers have')).at(-1)!);
+    expect(await page.locator('#logs > b').allTextContents()).toEqual(['a', 'b', 'c']);
+  });
+
   test('only the selected message shows its route, Lose and Duplicate', async () => {
     const [, campaigning] = await positionsOf('06', 'forgets its vote');
     await show(campaigning!, PHONE);

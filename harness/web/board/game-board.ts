@@ -1,4 +1,5 @@
 import { closest } from '../dom.ts';
+import { isSecondClick } from '../double-click.ts';
 import type { GamePosition } from '../game/position.ts';
 import { drawPosition, seatingOrder } from './draw-position.ts';
 import { ProcessFigures } from './figures.ts';
@@ -79,6 +80,7 @@ export class GameBoard extends HTMLElement {
     const move = closest(event, '.ring')
       ? closest(event, '.seat')?.dataset['ringMove']
       : closest<HTMLButtonElement>(event, 'button')?.value;
+    if (move && isSecondClick(event)) return;
     if (move) this.dispatchEvent(new CustomEvent('move', { detail: move }));
     else if (closest(event, '.more')) {
       const inbox = closest(event, '.tray')?.querySelector('.inbox');

@@ -149,6 +149,7 @@ kbd { padding: 0 4px; border: 1px solid var(--line); border-radius: 4px; color: 
 .over.narrow #seats { margin-top: 24px; }
 .over:has(#fatal.above) #seats { margin-top: 58px; }
 .over .process { grid-template-columns: minmax(0, 1fr); place-items: start center; align-content: start; gap: 0.6em; padding-inline: 3px; }
+.over.wide .process { padding-inline: 12px; }
 .over.narrow .state { font-size: clamp(11px, var(--column) * 0.12, 13px); }
 .over.narrow .also { display: none; }
 #violation { align-self: center; max-width: 100%; padding-inline: 12px; color: var(--broken); font-size: 16px; font-weight: 620; text-wrap: balance; overflow-wrap: anywhere; }

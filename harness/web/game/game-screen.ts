@@ -4,6 +4,7 @@ import { closest, fill, findPart } from '../dom.ts';
 import { type Html, html } from '../html.ts';
 import { ICONS } from '../icons.ts';
 import { closeLikeMenu } from '../menu.ts';
+import { isSecondClick } from '../double-click.ts';
 import {
   GAME_INPUT_EVENT,
   GAME_REPEAT_EVENT,
@@ -36,6 +37,8 @@ export class GameScreen {
     );
     this.#root.addEventListener('click', (event) => {
       const button = closest<HTMLButtonElement>(event, 'button[name]');
+      // People do press "Undo" or "Next move" twice in a row, and mean it.
+      if (isSecondClick(event) && !button?.closest('.game-dock')) return;
       if (button?.value) this.#take({ kind: 'move', name: button.value });
       else if (button) this.#take({ kind: 'button', name: button.name });
     });
