@@ -160,6 +160,28 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
     expect(await text('h1')).toBe('You broke it!');
   });
 
+  test('a win that an earlier release has stored stays yours after a longer one', async () => {
+    await open();
+    const wins = JSON.stringify({ 'remember-your-vote': WIN.replace('#break/', '') });
+    await page.evaluate(`kataStore.set('${raft.id}:wins', '${wins}')`);
+    await follow(WIN.replace(/[^.]+$/, 's3-s2-requestvote'));
+    await move('s1 → s3');
+    const longer = new URL(page.url()).hash;
+    for (const hash of [WIN, longer]) {
+      await follow(hash);
+      expect(await text('h1')).toBe('You broke it!');
+    }
+  });
+
+  test('moves that you go on with after "Show me" earn no tick', async () => {
+    await open({ hash: WIN.replace(/\.[^.]+$/, '') });
+    await page.click('.game-more summary');
+    await choose('Show me', 'Stop watching');
+    await move('s1 → s3');
+    expect(await text('.game-lead')).toContain('No tick, because we showed you.');
+    expect(await tickedRules()).toEqual([]);
+  });
+
   test("somebody else's win opens from its link, and earns no tick", async () => {
     await open({ hash: `${WIN}.` });
     expect(await text('h1')).toBe('This run breaks it');

@@ -3,6 +3,7 @@
 import { moveIn, YOUR_RUNS } from '../../../teaching/catch/game.ts';
 import { type Schedule, readSchedule } from '../../../teaching/scripted/schedule.ts';
 import { plural } from '../../../engine/text/plural.ts';
+import type { Gift } from '../../tour/browser/credit.ts';
 import { type Html, html } from '../../../web/html.ts';
 import type { Mismatch } from '../mismatch.ts';
 import { type Bug, type Deviation, SOLUTION } from '../mutants.ts';
@@ -61,6 +62,12 @@ export function news(fresh: readonly Deviation[]): Html | '' {
     ${first.sentence}`;
 }
 
+/** Why some of the run's catches aren't the player's. */
+export function explainGift({ by }: Gift): string {
+  const source = by === 'link' ? 'a link' : 'us';
+  return `This run began with rows from ${source}, so their catches aren't yours, and it can't be your best run. Start over to earn it all.`;
+}
+
 /** What's left to do when the page has set up a bug's run without its last row. */
 export function hint(bug: Bug): Html {
   const { columns = [], rows = [] } = shortestFor(bug) ?? {};
@@ -79,14 +86,16 @@ export function renderBugs(some: readonly Bug[], caught: readonly Deviation[]): 
   const known = collection();
   return some.map((bug) => {
     const deviation = caught.find(({ title }) => title === bug.title);
-    const when = deviation ? `✓ row ${deviation.row + 1}` : known.has(bug.title) ? '✓ earlier' : '';
+    const isOwn = known.has(bug.title);
+    const row = deviation && `row ${deviation.row + 1}`;
+    const when = isOwn ? `✓ ${row ?? 'earlier'}` : row ? `(${row}, not by you)` : '';
     const help = catchable.includes(bug)
       ? html`It takes ${plural(rowsFor(bug), 'row')}.
           <button ${controlAttributes('hint', { index: bugs.indexOf(bug) })}>
             Give me a hint
           </button>`
       : `We know no run for it. It takes ${bug.needs ?? 'more than these moves'}.`;
-    return html`<details name="bug" class="bug ${when && 'caught'}">
+    return html`<details name="bug" class="bug ${isOwn ? 'caught' : ''}">
       <summary><b>Bug:</b> ${bug.title} <b>${when}</b></summary>
       <p>
         ${deviation ? deviation.sentence : `It breaks this guarantee: ${promises[bug.breaks] ?? ''}`}

@@ -3,9 +3,13 @@ import { beforeAll, describe, expect, test } from 'vitest';
 import { command, spawnCommand } from '../../../dev/e2e/command.ts';
 import { watchPage, type Watched } from '../../../dev/e2e/pages/watched-page.ts';
 import { findExercise } from '../../../workspace/exercises/catalog.ts';
+import { gameOf } from '../../../workspace/exercises/game.ts';
 import { knownRuns } from '../case.ts';
 import { ifSkipped, lacksChromium, shareChromium } from '../../../dev/e2e/pages/chromium.ts';
 import { IN_PAGE } from '../../../../slides/player/in-page.ts';
+
+const BEST = 'catch:Single-value Paxos';
+const FIRST_BUG = 'sends its promise to all acceptors';
 
 test('an outage has no game, and names one that there is', async () => {
   const { exitCode, stderr } = await command(['catch', 'chatgpt']);
@@ -87,13 +91,45 @@ describe.skipIf(lacksChromium)(`npm run catch 05${ifSkipped}`, () => {
     const { shortest } = knownRuns(findExercise('05'));
     for (const bug of await page.locator('.bug:not(.caught) summary').allInnerTexts()) {
       expect(await page.locator('.bug').count()).toBe(3);
-      const run = shortest[bug.replace('Bug:', '').trim()] ?? '';
-      await page.goto(`${address}#${encodeURIComponent(run)}`);
+      const hash = `#${encodeURIComponent(shortest[bug.replace('Bug:', '').trim()] ?? '')}`;
+      // A link would earn nothing, unless it's that of the player's own best run.
+      await page.evaluate(
+        `kataStore.setJson('${BEST}', ${JSON.stringify({ bugs: 0, rows: 0, hash })})`,
+      );
+      await page.goto(address + hash);
       await page.locator('.bug.caught', { hasText: bug }).waitFor();
     }
     await states(/^All 3 caught! Now: \d+ of \d\d caught with \d+ rows/);
     expect(await page.locator('.bug').count()).toBeGreaterThan(30);
   });
+
+  test.each(['a link', 'the example'])(
+    'what %s catches is yours only once you have started over',
+    async (source) => {
+      await button('Start over').click();
+      await settled();
+      await page.evaluate('localStorage.clear()');
+      const { begin } = (await gameOf(findExercise('05')))!;
+      if (source === 'a link') await page.goto(`${address}#${encodeURIComponent(begin)}`);
+      else await button('Show an example').click();
+      await states('Start over to earn it all.');
+      await button('+ prepare').click();
+      await button('Start over').click();
+      await button('Undo').click();
+      await button('Undo').click();
+      await page.goBack();
+      await states('Start over to earn it all.');
+      await settled();
+      expect(await page.locator('.bug', { hasText: 'not by you' }).first().innerText()).toContain(
+        FIRST_BUG,
+      );
+      expect(await page.evaluate(`kataStore.get('${BEST}')`)).toBeUndefined();
+      await button('Start over').click();
+      await button('+ prepare').click();
+      await page.locator('.bug.caught', { hasText: FIRST_BUG }).waitFor();
+      expect(await page.evaluate(`kataStore.get('${BEST}')`)).toContain('"rows":1');
+    },
+  );
 
   test("a best run that an earlier version kept still opens, and gets today's count", async () => {
     const run =
@@ -153,6 +189,12 @@ describe.skipIf(lacksChromium)(`npm run catch 05${ifSkipped}`, () => {
     await page.goto(`${address}#${hash}`);
     await button('Show an example').waitFor();
     await states(sentence);
+  });
+
+  test('an address that names no game says so, and lists the games', async () => {
+    await page.goto(`${address}?99`);
+    expect(await page.getByRole('alert').innerText()).toContain('no game for “99”');
+    expect(await page.getByRole('link', { name: '05 Single' }).getAttribute('href')).toBe('?05');
   });
 
   test('nothing went wrong so far, and nothing came from anywhere', () => {

@@ -1,9 +1,10 @@
 // The state of a player of "Catch the bugs". Each change of the schedule goes into the page's address, and from there
 // to the worker, which plays it on the solution and on all mutants. The worker's answer replaces the player's schedule
-// with one that has the solution's answers filled in, and updates the best run that this browser keeps.
+// with one that has the solution's answers filled in. What the player has caught themselves is then stored.
 import { formatSchedule, MAX_ROWS, moveIn, runIn } from '../../../teaching/catch/game.ts';
 import { type Schedule, readSchedule, type Row } from '../../../teaching/scripted/schedule.ts';
 import { element } from '../../../web/dom.ts';
+import { Credit, findWinner, type Gift } from '../../tour/browser/credit.ts';
 import { startThread, type Thread } from '../../../web/thread.ts';
 import { guessAnswers } from '../fill-in.ts';
 import type { Bug, Case } from '../mutants.ts';
@@ -23,16 +24,19 @@ interface View {
 
 /** The player's schedule, and what came of it. It's in the page's address: a link shares it, and Back undoes a change. */
 export class PlayerSession {
+  readonly #credit = new Credit(`catch:${exercise.title}`);
   /**
    * Whether all bugs count from the start, and not only the first three. That's so in a classroom's frame and for
    * somebody who follows a link to a run, because both compare the scores of whole runs.
    */
-  readonly isContest = window.parent !== window || (runOf(location.hash) && history.state === null);
+  isContest = window.parent !== window;
   schedule = example;
   /** What came of the last schedule that was played. */
   played: Played | undefined;
+  /** The link or our help, if that has made some of the catches in `played`. */
+  spoiledBy: Gift | undefined;
   /** The schedules before this one, for Undo. The browser's own way back may lead out of the page. */
-  readonly earlier: Schedule[] = [];
+  readonly earlier: { readonly schedule: Schedule; readonly gift: Gift | undefined }[] = [];
   /** The bug whose hint stays until it's caught. */
   hinted: Bug | undefined;
   /** Whether the address had something else than a run in it. */
@@ -44,6 +48,8 @@ export class PlayerSession {
   #thread: Thread<Case | ScheduleRequest> | undefined;
   /** The schedule that the worker is playing. It plays one at a time, and skips those that come and go meanwhile. */
   #playing: Schedule | undefined;
+  /** What `#playing` was made from. The player may have started over since. */
+  #giftOfPlaying: Gift | undefined;
   readonly #storedBestHash = readBestRun()?.hash ?? '';
   /**
    * The stored best run. The bugs may have changed since, so it's played again when the worker has nothing else to do.
@@ -54,8 +60,25 @@ export class PlayerSession {
     this.#view = view;
   }
 
+  /** What the schedule was made from, if the player didn't begin it themselves. */
+  get gift(): Gift | undefined {
+    return this.#credit.gift;
+  }
+
+  /** Follows the page's address after it was loaded, after Back or Forward, or after a link. */
+  arrive(): void {
+    const run = runOf(location.hash);
+    const [hash, best] = [run && hashOf(run), runOf(readBestRun()?.hash ?? '')];
+    if (run?.rows.length)
+      this.#credit.arrive(hashOf(run), { isStored: hash === (best && hashOf(best)) });
+    else this.#credit.startOver();
+    this.isContest ||= this.gift?.by === 'link';
+    history.replaceState(this.#credit.noteRun(hash ?? ''), '');
+    this.#open();
+  }
+
   /** Reads the schedule from the page's address, shows it, and has it played. */
-  open(chosen?: ScheduleRequest['chosen']): void {
+  #open(chosen?: ScheduleRequest['chosen']): void {
     const linked = runOf(location.hash);
     this.isLinkBad = linked === undefined && location.hash.length > 1;
     const { columns, rows } = linked ?? { ...example, rows: [] };
@@ -65,7 +88,17 @@ export class PlayerSession {
     this.#playNext();
   }
 
-  /** Replaces the player's schedule. Rows that aren't moves of the game with these columns are dropped. */
+  /** Replaces the schedule with another run, which is either one of ours or the player's own. */
+  replace({ rows, columns }: Schedule, whose: 'ours' | 'own'): void {
+    const before = { schedule: this.schedule, gift: this.gift };
+    const next = withGuesses(rows, columns);
+    if (whose === 'ours') this.#credit.show(hashOf(next));
+    else this.#credit.startOver();
+    if (this.#goTo(next)) this.earlier.push(before);
+    this.#open();
+  }
+
+  /** Changes the player's schedule. Rows that aren't moves of the game with these columns are dropped. */
   change(
     rows: readonly Row[],
     columns = this.schedule.columns,
@@ -73,20 +106,24 @@ export class PlayerSession {
   ): void {
     const possible = rows.filter(({ deed }) => moveIn(deed, columns, game));
     const next = withGuesses(possible, columns);
-    if (this.#goTo(next)) this.earlier.push(this.schedule);
-    this.open(chosen);
+    const before = { schedule: this.schedule, gift: this.gift };
+    if (this.#goTo(next)) this.earlier.push(before);
+    this.#open(chosen);
   }
 
   undo(): void {
-    const { rows, columns } = this.earlier.pop() ?? this.schedule;
-    this.#goTo(withGuesses(rows, columns));
-    this.open();
+    const { schedule, gift } = this.earlier.pop() ?? this;
+    this.#credit.gift = gift;
+    this.#goTo(withGuesses(schedule.rows, schedule.columns));
+    this.#open();
   }
 
   /** Puts a schedule into the address. Returns false if it's there already. */
   #goTo(next: Schedule): boolean {
     const isNew = formatSchedule(next) !== formatSchedule(this.schedule);
-    if (isNew) history.pushState('own', '', hashOf(next));
+    if (next.rows.length === 0) this.#credit.startOver();
+    const hash = hashOf(next);
+    history[isNew ? 'pushState' : 'replaceState'](this.#credit.noteRun(hash), '', hash);
     return isNew;
   }
 
@@ -95,9 +132,10 @@ export class PlayerSession {
     const isPlayed = this.played?.figure === this.schedule;
     this.#playing = isPlayed ? this.#bestToRecount : this.schedule;
     if (this.#playing === undefined) return tellRoom();
-    const chosen = isPlayed ? undefined : this.#chosen;
+    const request = isPlayed ? {} : { chosen: this.#chosen, gift: runOf(this.gift?.run ?? '') };
+    this.#giftOfPlaying = isPlayed ? undefined : this.gift;
     this.#thread ??= this.#startThread();
-    this.#thread.postMessage({ figure: this.#playing, chosen });
+    this.#thread.postMessage({ figure: this.#playing, ...request });
   }
 
   #startThread(): Thread<Case | ScheduleRequest> {
@@ -114,18 +152,32 @@ export class PlayerSession {
   }
 
   #receive(played: Played): void {
-    const { figure, mismatch, overruled, caught } = played;
+    const { figure, mismatch, overruled, caught, caughtByGift } = played;
+    const { earned = [], unearned = [] } = Object.groupBy(
+      caught.map(({ title }) => title),
+      (title) =>
+        findWinner(this.#giftOfPlaying, caughtByGift.includes(title)) === 'player'
+          ? 'earned'
+          : 'unearned',
+    );
     const counted = { ...figure, rows: figure.rows.slice(0, mismatch?.row) };
     const hash = this.#playing === this.#bestToRecount ? this.#storedBestHash : hashOf(counted);
-    keepBest({ bugs: caught.length, rows: counted.rows.length, hash });
+    if (unearned.length === 0) {
+      keepBest({ bugs: caught.length, rows: counted.rows.length, hash });
+      if (caught.length > 0) this.#credit.keepOwnWin(hashOf(figure));
+    }
     if (this.#playing === this.#bestToRecount) this.#bestToRecount = undefined;
     if (this.#playing === this.schedule) {
       if (formatSchedule(figure) !== formatSchedule(this.schedule))
-        history.replaceState(history.state, '', hashOf(figure));
-      if (overruled && formatSchedule(this.earlier.at(-1) ?? example) === formatSchedule(figure))
+        history.replaceState(this.#credit.noteRun(hashOf(figure)), '', hashOf(figure));
+      if (
+        overruled &&
+        formatSchedule(this.earlier.at(-1)?.schedule ?? example) === formatSchedule(figure)
+      )
         this.earlier.pop();
       if (caught.some(({ title }) => title === this.hinted?.title)) this.hinted = undefined;
-      addTrophies(caught.map(({ title }) => title));
+      addTrophies(earned);
+      this.spoiledBy = unearned.length > 0 ? this.#giftOfPlaying : undefined;
       const before = this.played;
       this.schedule = figure;
       this.played = played;

@@ -2,6 +2,7 @@
 // which it plays on the right answers and on all mutants. The programs stay loaded, so only the first answer takes a
 // moment.
 import type { Evaluate } from '../../../teaching/attempt/load.ts';
+import { formatSchedule } from '../../../teaching/catch/game.ts';
 import type { Schedule, Row } from '../../../teaching/scripted/schedule.ts';
 import { type TraceData } from '../../../engine/counterexample/trace-data.ts';
 import { fillInAnswers, nextRow } from '../fill-in.ts';
@@ -13,6 +14,8 @@ import { traceOf } from '../picture.ts';
 export interface ScheduleRequest {
   readonly figure: Schedule;
   readonly chosen?: readonly [row: number, column: string] | undefined;
+  /** The run that the player was given, if the schedule was made from one. */
+  readonly gift?: Schedule | undefined;
 }
 
 /** The result of playing a schedule. If there's a mismatch, only the rows above it count. */
@@ -24,6 +27,8 @@ export interface Played {
   readonly overruled: Mismatch | undefined;
   /** The mutants that the schedule kills, each with the row in which it went wrong. */
   readonly caught: readonly Deviation[];
+  /** The titles of the mutants that the request's `gift` kills. */
+  readonly caughtByGift: readonly string[];
   readonly trace: TraceData | undefined;
   /** For each move, a row that can come next. */
   readonly next: readonly (Row | undefined)[];
@@ -38,19 +43,35 @@ const thread = globalThis as unknown as {
 const evaluate: Evaluate = (script, path) => (0, eval)(`${script}\n//# sourceURL=${path}`);
 
 let mutants: Mutants;
+/** A gift stays the same while the player changes the schedule, so it's only played once. */
+const catchesByGift = new Map<string, readonly string[]>();
+
+function play(figure: Schedule) {
+  const schedule = fillInAnswers(figure, mutants);
+  const mismatch = findMismatch(schedule, mutants);
+  const counts = { ...schedule, rows: schedule.rows.slice(0, mismatch?.row) };
+  const caught = mutants.wrong.flatMap((each) => confessionOf(each, counts) ?? []);
+  return { schedule, mismatch, counts, caught };
+}
+
+function findCatches(gift: Schedule): readonly string[] {
+  const text = formatSchedule(gift);
+  const titles = catchesByGift.get(text) ?? play(gift).caught.map(({ title }) => title);
+  catchesByGift.set(text, titles);
+  return titles;
+}
 
 thread.onmessage = ({ data }) => {
   if (!('figure' in data)) return void (mutants = loadMutants(data, evaluate));
-  const schedule = fillInAnswers(data.figure, mutants);
-  const mismatch = findMismatch(schedule, mutants);
+  const { schedule, mismatch, counts, caught } = play(data.figure);
   const [at = 0, id = ''] = data.chosen ?? [];
   const isKept = schedule.rows[at]?.answers.get(id) === data.figure.rows[at]?.answers.get(id);
-  const counts = { ...schedule, rows: schedule.rows.slice(0, mismatch?.row) };
   thread.postMessage({
     figure: schedule,
     mismatch,
     overruled: isKept ? undefined : findMismatch(data.figure, mutants),
-    caught: mutants.wrong.flatMap((each) => confessionOf(each, counts) ?? []),
+    caught,
+    caughtByGift: data.gift ? findCatches(data.gift) : [],
     trace: traceOf(counts, mutants),
     next: mutants.game.moves.map((move) => nextRow(move, counts, mutants)),
   });

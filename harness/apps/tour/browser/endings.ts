@@ -63,4 +63,4 @@ function nextChoices(host: TourHost, { slug, step }: BreakableRule): Html {
   </ul>`;
 }
 
-const CATCH = "Find the runs that expose faulty programs, without knowing what's wrong with them.";
+const CATCH = 'Each of these programs has a bug. Build a run in which it shows.';

@@ -10,13 +10,14 @@ import type { Scene } from '../../../teaching/tour/director.ts';
 import { LET_TIME_PASS } from '../../../teaching/tour/moves.ts';
 import type { PlayedTour } from '../../../teaching/tour/play-tour.ts';
 import type { Replays } from '../../../teaching/tour/replays.ts';
+import { explainTick, type Winner } from './credit.ts';
 import type { GameView } from '../../../web/game/game-view.ts';
 import { drawCycle } from '../../../web/game/lanes.ts';
 import { movesOnBoard } from '../../../web/game/position.ts';
 import { type Html, html } from '../../../web/html.ts';
 import { brokenPanel, savedPanel } from './endings.ts';
 import type { TourHost } from './host.ts';
-import { type BreakableRule, rulesOf, unbrokenRules } from './rules.ts';
+import { type BreakableRule, isBroken, rulesOf, unbrokenRules } from './rules.ts';
 
 /**
  * The part of a view that depends on the phase. game.ts adds the exercise's title, the list of rules and the buttons.
@@ -62,7 +63,7 @@ export function brokenView(
   host: TourHost,
   rule: BreakableRule,
   { broken, explanation }: Replays,
-  isOwnWin: boolean,
+  winner: Winner,
   restore: () => void,
 ): GameContent {
   const count = broken.scenes.length - 1;
@@ -70,12 +71,14 @@ export function brokenView(
   const [all, left] = [rulesOf(host).length, unbrokenRules(host).length];
   const par = isAbovePar(rule, count) ? `, and it can be done in ${rule.win.length}` : '';
   const tally = left === 0 ? 'every rule of this exercise' : `${all - left} of the ${all} rules`;
+  const isOwnWin = winner === 'player';
+  const tick = rule.recorded ? '' : ` ${explainTick(winner, isBroken(host, rule), TRY_IT)}`;
   return {
     heading: isOwnWin ? 'You broke it!' : 'This run breaks it',
     lead: isOwnWin
       ? html`That took ${plural(count, 'move')}${par}.
           <span class="rule-tally">You've broken ${tally}.</span>`
-      : `${rule.flaw} It takes ${plural(count, 'move')} here to show why that's wrong.`,
+      : `${rule.flaw} It takes ${plural(count, 'move')} here to show why that's wrong.${tick}`,
     position: { ...position, violation: broken.scenes[count]?.caption },
     moves,
     ending: {
@@ -169,6 +172,8 @@ function midSentence(sentence: string): string {
   );
 }
 
+/** The button that starts over after somebody else's win. */
+export const TRY_IT = 'Try it yourself';
 const HOW_TO_TAKE_TURNS = 'You choose whose step comes next.';
 const HOW_TO_PLAY =
   "You're the network, so a message waits until you deliver it or let the clock run.";

@@ -9,6 +9,7 @@ import { LET_TIME_PASS } from '../../../teaching/tour/moves.ts';
 import type { Replays } from '../../../teaching/tour/replays.ts';
 import { copyLink } from '../../../web/copy-link.ts';
 import { closest, fill, mayAnimate } from '../../../web/dom.ts';
+import { Credit, type Winner } from './credit.ts';
 import { GameScreen } from '../../../web/game/game-screen.ts';
 import type { GameAction } from '../../../web/game/game-view.ts';
 import { html, type Value } from '../../../web/html.ts';
@@ -28,11 +29,12 @@ import {
   playingView,
   savedView,
   taskOf,
+  TRY_IT,
 } from './game-views.ts';
 import type { TourHost } from './host.ts';
 import { type BreakableRule, rulesOf, ruleSwitcher, unbrokenRules } from './rules.ts';
 import { playInThread } from './tour-thread.ts';
-import { isOwnWin, keepWin } from './wins.ts';
+import { isStoredWin, keepWin } from './wins.ts';
 
 /**
  * Shows the game that a path names (`game-path.ts`), or else that of the first unbroken rule. The page's address follows
@@ -59,6 +61,7 @@ class Game {
   readonly #host: TourHost;
   readonly #screen: GameScreen;
   readonly #name: string;
+  readonly #credit: Credit;
   /** The rule that's missing from the code. A free game has none. */
   readonly #rule: BreakableRule | undefined;
   readonly #afterScenes: number;
@@ -69,6 +72,8 @@ class Game {
    */
   #moves: readonly string[] = [];
   #played: TourResult | undefined;
+  /** Who has found the player's moves, if they win. */
+  #winner: Winner | undefined;
   #nextFrame: ReturnType<typeof setTimeout> | undefined;
 
   constructor(root: HTMLElement, host: TourHost, game: BreakableRule | FreeGame) {
@@ -76,6 +81,7 @@ class Game {
     this.#root = root;
     this.#host = host;
     this.#name = isFree ? freeGameName(game) : game.slug;
+    this.#credit = new Credit(`${host.id}:break/${this.#name}`);
     this.#rule = isFree ? undefined : game;
     this.#afterScenes = isFree ? game.afterScenes : 0;
     this.#isOwnCode = (isFree && game.isOwn) || host.tour.solution === undefined;
@@ -102,7 +108,6 @@ class Game {
   async #makeMove(name: string): Promise<void> {
     const move = this.#played?.detour?.moves.find((each) => each.name === name);
     if (move === undefined || !(await this.#setMoves([...this.#moves, move.id]))) return;
-    if (this.#played?.replays) this.#keepWin();
     this.#showGame();
   }
 
@@ -122,10 +127,20 @@ class Game {
     if (played === undefined) return false;
     // The first move decides between a table and the network, which an impossible one mustn't do.
     if (moves.length > 0 && played.detour?.made.length === 0) return this.#setMoves([]);
+    const isFromAddress = this.#played === undefined;
     this.#played = played;
     this.#moves = moves.slice(0, played.detour?.made.length);
     history.replaceState(history.state, '', this.#host.gameAddress(this.#path));
+    if (isFromAddress)
+      this.#credit.arrive(this.#path, { isStored: isStoredWin(this.#host.id, this.#path) });
+    this.#findWinner();
     return true;
+  }
+
+  #findWinner(): void {
+    const [isStart, isWon] = [this.#moves.length === 0, this.#played?.replays !== undefined];
+    this.#winner = this.#credit.reach(this.#path, { isStart, isWon });
+    if (this.#winner === 'player') this.#keepWin();
   }
 
   /** Runs moves from the game's start. Undefined if another run is under way, people have left, or the code fails. */
@@ -198,8 +213,11 @@ class Game {
   /** "Show me": plays the rule's stored winning moves, and shows them one by one. */
   async #demonstrate({ win }: BreakableRule): Promise<void> {
     const played = await this.#runInWorker(win);
-    if (played?.replays) this.#replay(played.replays, 'broken', 0, true);
-    else if (played) this.#showGame(NO_WIN);
+    if (played === undefined) return;
+    if (played.replays === undefined) return this.#showGame(NO_WIN);
+    this.#credit.show();
+    this.#findWinner();
+    this.#replay(played.replays, 'broken', 0, true);
   }
 
   /** Shows the end of a winning run, which may be the player's own, one from a link, or a demonstration. */
@@ -207,14 +225,14 @@ class Game {
     const [host, rule] = [this.#host, this.#rule as BreakableRule];
     // A hand-out has no solution to play against, only a recording, so there watching counts as a win.
     if (rule.recorded) this.#keepWin();
-    const isAtAddress = replays === this.#played?.replays;
-    const isOwn = isAtAddress && isOwnWin(host.id, this.#path);
+    const winner = (replays === this.#played?.replays && this.#winner) || 'show me';
+    const isOwn = winner === 'player';
     const canBeShorter = isAbovePar(rule, this.#moves.length);
-    const again = !isOwn ? 'Try it yourself' : canBeShorter ? 'Try for fewer moves' : 'Play again';
+    const again = !isOwn ? TRY_IT : canBeShorter ? 'Try for fewer moves' : 'Play again';
     const share = () => copyLink(host.gameAddress(this.#path));
     const restore = () =>
       this.#replay(replays, 'saved', mayAnimate() ? 0 : replays.saved.scenes.length - 1, true);
-    this.#show(brokenView(host, rule, replays, isOwn, restore), [
+    this.#show(brokenView(host, rule, replays, winner, restore), [
       ...(isOwn ? [{ label: 'Copy a link to this run', usesClipboard: true, run: share }] : []),
       ...(rule.recorded ? [] : [{ label: again, run: () => this.#goBackTo(0) }]),
       ...(isOwn

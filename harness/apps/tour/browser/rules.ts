@@ -29,7 +29,7 @@ export function unbrokenRules(host: TourHost): readonly BreakableRule[] {
   return rulesOf(host).filter((rule) => !isBroken(host, rule));
 }
 
-function isBroken({ id }: TourHost, { slug }: BreakableRule): boolean {
+export function isBroken({ id }: TourHost, { slug }: BreakableRule): boolean {
   return brokenRules(id).includes(slug);
 }
 

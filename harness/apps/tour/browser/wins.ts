@@ -1,5 +1,5 @@
 // Stores the visitor's wins in "Break it" in the browser. For each exercise, it maps the slug of every rule that was
-// broken to the path of its latest win, which has the moves (game-path.ts).
+// broken to the path of its first win, which has the moves (game-path.ts).
 import * as v from 'valibot';
 import { kataStore } from '../../../web/storage.ts';
 
@@ -8,13 +8,12 @@ export function brokenRules(exerciseId: string): readonly string[] {
   return Object.keys(winsIn(exerciseId));
 }
 
-/** Whether the game at this path was won here, and didn't come with somebody else's link. */
-export function isOwnWin(exerciseId: string, path: string): boolean {
+export function isStoredWin(exerciseId: string, path: string): boolean {
   return Object.values(winsIn(exerciseId)).includes(path);
 }
 
 export function keepWin(exerciseId: string, rule: string, path: string): void {
-  kataStore.setJson(`${exerciseId}:wins`, { ...winsIn(exerciseId), [rule]: path });
+  kataStore.setJson(`${exerciseId}:wins`, { [rule]: path, ...winsIn(exerciseId) });
 }
 
 function winsIn(exerciseId: string): object {

@@ -3,13 +3,14 @@
 // gives it its words and buttons.
 import { plural } from '../../../../engine/text/plural.ts';
 import { copyLink } from '../../../../web/copy-link.ts';
+import { Credit, explainTick, type Winner } from '../../../tour/browser/credit.ts';
 import type { GameEnding } from '../../../../web/game/game-view.ts';
 import { Html, html } from '../../../../web/html.ts';
 import { ICONS } from '../../../../web/icons.ts';
 import { type PageExercise, shortNameOf, type PageOutage } from '../exercise.ts';
 import type { ManualRun } from '../judge/play.ts';
 import { formatAddress } from '../../address.ts';
-import { markMilestone } from '../site/progress.ts';
+import { hasReached, markMilestone } from '../site/progress.ts';
 import { takeToWorkbench } from '../build/workbench.ts';
 import { WalkGame, type WalkSetup } from './walk-game.ts';
 
@@ -20,13 +21,21 @@ export function mountOutageGame(
   outage: PageOutage,
   run: string,
 ): () => void {
+  const credit = new Credit(`${exercise.id}:break`);
   const game: WalkGame = new WalkGame(screen, {
     exercise,
     code: exercise.stub,
     run,
     findsShortest: true,
     address: (moves) => formatAddress(shortNameOf(exercise), 'break', moves),
-    view: (play) => (play.sentence === undefined ? whilePlaying(play) : afterOutage(play)),
+    view(play) {
+      const [moves, isStart] = [JSON.stringify(play.route), !play.hasChoice];
+      if (game.origin === 'address') credit.arrive(moves, { isStart });
+      if (game.origin === 'demonstration') credit.show();
+      const winner = credit.reach(moves, { isStart, isWon: play.sentence !== undefined });
+      if (winner === 'player') markMilestone(exercise.id, 'caused');
+      return winner === undefined ? whilePlaying(play) : afterOutage(play, winner);
+    },
   });
   const share = {
     label: 'Copy a link to this run',
@@ -45,21 +54,23 @@ export function mountOutageGame(
     moreActions: [share],
   });
 
-  const afterOutage: WalkSetup['view'] = (play) => {
-    if (game.origin === 'player') markMilestone(exercise.id, 'caused');
+  const afterOutage = (play: ManualRun, winner: Winner): ReturnType<WalkSetup['view']> => {
     const [moves, fewest = moves] = [play.route.path.length, game.shortest?.path.length];
+    const par = fewest < moves ? `. It can be done in ${fewest}` : ', and there is no shorter way';
+    const tick =
+      winner === 'player' ? '' : ` ${explainTick(winner, hasReached(exercise.id, 'caused'))}`;
     return {
       context: outage.where,
-      heading: game.origin === 'player' ? 'You caused the outage' : "That's the outage",
-      lead: `It took ${plural(moves, 'move')}${fewest < moves ? `. It can be done in ${fewest}.` : ', and there is no shorter way.'}`,
+      heading: winner === 'player' ? 'You caused the outage' : "That's the outage",
+      lead: `It took ${plural(moves, 'move')}${par}.${tick}`,
       position: play.position,
       actions: [share, ...game.waysBack(play)],
-      ending: endingOf(play),
+      ending: endingOf(play, winner),
     };
   };
 
-  const endingOf = (play: ManualRun): GameEnding => ({
-    isWin: game.origin !== 'demonstration',
+  const endingOf = (play: ManualRun, winner: Winner): GameEnding => ({
+    isWin: winner !== 'show me',
     explanation: play.run.explanation,
     panel: html`<h2>${exercise.question}</h2>
       <p>${incidentOf(outage)}</p>

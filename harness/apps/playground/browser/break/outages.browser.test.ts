@@ -77,6 +77,22 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
       expect(await tab.link('Fixed:').count()).toBe(1);
     });
 
+    test('an outage that was shown earns no tick until you start over, and then stays yours', async () => {
+      const moves = ['anna → east', 'ben', 'ben → west', 'west → east'];
+      await tab.visit('riak/break');
+      await tab.button('Show me').click();
+      await tab.shows('.game-heading', "That's the outage");
+      await tab.button('Undo').click();
+      await tab.play('west → east');
+      await tab.shows('.game-lead', 'No tick, because we showed you.');
+      expect(await tab.readStored('riak:caused')).toBeUndefined();
+      await tab.button('Start over').click();
+      await tab.play(...moves);
+      await tab.link(/Done: ?Break it/).waitFor();
+      await tab.page.reload();
+      await tab.shows('.game-heading', 'You caused the outage');
+    });
+
     test('the list folds most outages, and stepping back leads from the alarm of one to its cause', async () => {
       await tab.visit('outages');
       const aws = tab.link(/^AWS, .*2025 .* easy/);
@@ -141,16 +157,6 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
     });
 
     test.each([
-      ['for other classes', 'class Gone {}', 'another version'],
-      ['an infinite loop', loop, 'never ends'],
-    ])('a link that is %s gets a sentence, and the original', async (_, code, sentence) => {
-      await phone.followLink('chatgpt', { code });
-      await phone.states(sentence);
-      await phone.says("ben reads anna's chats.");
-      await phone.states("That's the outage");
-    });
-
-    test.each([
       ['whose moves are cut off', async () => '/break/2.abc'],
       [
         'whose code is cut off',
@@ -168,6 +174,14 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
         await phone.move('anna closes the page').waitFor();
       },
     );
+
+    test('after the outage, the way to its code is in sight', async () => {
+      await phone.visit('riak/break');
+      await phone.button('Show me').click();
+      const { y, height } = (await phone.button('Now prevent it').boundingBox())!;
+      expect(y + height).toBeLessThan((await phone.button('Undo').boundingBox())!.y);
+      expect(y + height).toBeLessThan(844);
+    });
 
     test('a link of format 1 still brings its code', async () => {
       await phone.visit(`chatgpt=${deflateRawSync(solutionOf(chatgpt)).toString('base64url')}`);

@@ -146,7 +146,8 @@ export class WalkGame {
       );
     }
     // With the moves in the address, the game survives a reload and the back button.
-    if (this.origin !== 'address') history.replaceState(null, '', this.#setup.address(run));
+    if (this.origin !== 'address')
+      history.replaceState(history.state, '', this.#setup.address(run));
     this.#shown = play;
     const view = this.#setup.view(play);
     this.#screen.show({

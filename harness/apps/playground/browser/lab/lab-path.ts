@@ -41,6 +41,14 @@ export function formatLabPath(
     .join('/');
 }
 
+/** The path of a question's settings, which is the same for every seed and all code. */
+export function formatLabSettings(
+  lab: PageLab,
+  { question, settings }: Pick<LabPlace, 'question' | 'settings'>,
+): string {
+  return formatLabPath(lab, { ...startLabAt(lab, question, false), settings });
+}
+
 /** Takes from a path whatever fits the lab. `notice` is a sentence about the rest, or ''. */
 export function parseLabPath(lab: PageLab, path: string): { place: LabPlace; notice: string } {
   const [id, ...parts] = path.split('/').filter(Boolean).map(decode);

@@ -4,7 +4,7 @@ import { judgeLabTry, type LabTry } from './lab-result.ts';
 const met = { kind: 'won', goals: { fast: true }, explanation: 'Because.' } as const;
 const win: LabTry = {
   question: { answer: {} },
-  effort: { hasTried: true, wasShown: false },
+  gift: undefined,
   whose: 'ours',
   verdict: met,
 };
@@ -16,11 +16,16 @@ const rightClaim: LabTry = {
 };
 
 test.for<readonly [string, Partial<LabTry>, string]>([
-  ['with our code', {}, 'visitor'],
-  ['with their own green code', { whose: 'mine', isGreen: true }, 'visitor'],
+  ['with our code', {}, 'player'],
+  ['with their own green code', { whose: 'mine', isGreen: true }, 'player'],
   ["with a link's green code", { whose: 'link', isGreen: true }, 'linked code'],
-  ['after "Show me"', { effort: { hasTried: true, wasShown: true } }, 'show me'],
-  ['after a link with the answer', { hasLinkWon: true }, 'linked settings'],
+  ['after "Show me"', { gift: { by: 'show me' } }, 'show me'],
+  [
+    'after a link with the answer',
+    { gift: { by: 'link', run: 'q/a:1' }, hasLinkWon: true },
+    'link',
+  ],
+  ['after a link without it', { gift: { by: 'link', run: 'q/a:1' } }, 'player'],
 ])('whoever answers %s is told who found the answer', ([, changes, by]) => {
   for (const answer of [win, rightClaim])
     expect(judgeLabTry({ ...answer, ...changes })).toEqual({

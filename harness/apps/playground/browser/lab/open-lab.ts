@@ -1,11 +1,18 @@
 // Decides where a lab opens and with whose code, and keeps the page's address up to date.
+import { Credit } from '../../../tour/browser/credit.ts';
 import { formatAddress, MY_CODE, type StagePlace } from '../../address.ts';
 import { fromLink } from '../build/incoming.ts';
 import { readVisitorFile } from '../build/workbench.ts';
 import type { PageExercise } from '../exercise.ts';
 import { isAnswered } from '../site/progress.ts';
-import { formatLabPath, type LabPlace, parseLabPath, startLabAt } from './lab-path.ts';
-import type { LabEffort, WhoseCode } from './lab-result.ts';
+import {
+  formatLabPath,
+  formatLabSettings,
+  type LabPlace,
+  parseLabPath,
+  startLabAt,
+} from './lab-path.ts';
+import type { WhoseCode } from './lab-result.ts';
 import { LabStage } from './lab-stage.ts';
 import type { LinkedCode } from './lab-view.ts';
 import type { PageLab, PageLabQuestion } from './page-lab.ts';
@@ -17,13 +24,10 @@ export interface LabArrival {
   readonly linked?: LinkedCode;
 }
 
-/**
- * How a lab was left. A copy goes into the browser's history, which a reload keeps and a link lacks. That's how the lab
- * tells the visitor's own settings from the same address in somebody else's link.
- */
+/** How a lab was left. A copy goes into the browser's history, so that it outlasts a reload. */
 interface LabVisit {
   readonly path: string;
-  readonly effort: LabEffort;
+  readonly hasTried: boolean;
   readonly whose: WhoseCode;
   readonly linked: LinkedCode | undefined;
 }
@@ -45,23 +49,42 @@ export function openLabStage(
   const { place, notice } = findPlace(exercise.id, lab, path);
   const myCode = readVisitorFile(exercise).code;
   const code = chooseCode(exercise, myCode, place, arrival, inHistory ?? lastVisits.get(lab));
-  const effort = findEffort(lab, place, [lastTries.get(place.question), inHistory]);
   const { question, settings, seed } = place;
+  const run = formatLabSettings(lab, place);
+  const hasTried = [lastTries.get(question), inHistory].some(
+    (visit) =>
+      visit?.hasTried && formatLabSettings(lab, parseLabPath(lab, visit.path).place) === run,
+  );
+  const credit = new Credit(`${exercise.id}:lab/${question?.id ?? ''}`);
+  credit.arrive(run, { isStart: run === formatLabSettings(lab, startLabAt(lab, question, false)) });
   const stage = new LabStage(
     screen,
-    { exercise, lab, question, settings, seed, myCode, ...code, effort, reply: 'none' },
+    {
+      exercise,
+      lab,
+      question,
+      settings,
+      seed,
+      myCode,
+      ...code,
+      hasTried,
+      gift: credit.gift,
+      reply: 'none',
+    },
+    credit,
     arrival?.notice || notice,
     (moved) => {
       const labVisit: LabVisit = {
         path: formatLabPath(lab, { ...moved, isMine: moved.whose === 'mine' }),
-        effort: moved.effort,
+        hasTried: moved.hasTried,
         whose: moved.whose,
         linked: moved.linked,
       };
       lastVisits.set(lab, labVisit);
       if (moved.question) lastTries.set(moved.question, labVisit);
       const address = formatAddress(entry.name, 'lab', labVisit.path);
-      history.replaceState({ ...history.state, labVisit }, '', address);
+      const noted = credit.noteRun(formatLabSettings(lab, moved));
+      history.replaceState({ ...noted, labVisit }, '', address);
     },
   );
   return () => stage.close();
@@ -82,21 +105,6 @@ function findPlace(id: string, lab: PageLab, path: string): { place: LabPlace; n
   const isMine = path === MY_CODE;
   const next = lab.questions.find((question) => !isAnswered(id, question.id));
   return { place: startLabAt(lab, isMine ? undefined : next, isMine), notice: '' };
-}
-
-/** Settings at which no earlier visit has left the question came with a link, unless they are its start. */
-function findEffort(
-  lab: PageLab,
-  place: LabPlace,
-  earlier: readonly (LabVisit | undefined)[],
-): LabEffort {
-  const hasSameSettings = (other: LabPlace) =>
-    formatLabPath(lab, { ...other, seed: place.seed, isMine: place.isMine }) ===
-    formatLabPath(lab, place);
-  const same = earlier.find((each) => each && hasSameSettings(parseLabPath(lab, each.path).place));
-  const isAtStart = hasSameSettings(startLabAt(lab, place.question, place.isMine));
-  const linkSettings = isAtStart ? undefined : place.settings;
-  return same?.effort ?? { hasTried: false, wasShown: false, linkSettings };
 }
 
 /** A link's code goes on running until the visitor chooses other code. If the editor has the same text, it's their own. */
