@@ -16,6 +16,12 @@ drawnAs<Message>({
     store: ({ entry }) => `store all up to ${entry}`,
     stored: ({ entry }) => `stored all up to ${entry}`,
   },
+  stands({ fields }) {
+    const { files, sentToBackup } = fields as Partial<Etcd>;
+    const names = files?.map(({ first, last }) => `a file with entries ${first}-${last}`);
+    const also = sentToBackup ? `has sent the backup all up to ${sentToBackup}` : '';
+    return names && { is: `has ${names.join(' and ') || 'no file'}`, also };
+  },
   explains(run) {
     const cleanUp = run.delivered('stored').last;
     const { entry } = cleanUp.message;
