@@ -21,12 +21,16 @@ export function formatCsv(rows: readonly (readonly Cell[])[], separator = ','): 
  * at the start to read UTF-8.
  */
 export function spreadsheet(rows: readonly (readonly Cell[])[], separator = ','): string {
-  const harmless = (cell: Cell) =>
-    typeof cell === 'number' ? cell : cell.replaceAll(NEEDS_GUARD, "'$&");
+  const harmless = (cell: Cell) => (typeof cell === 'number' ? cell : addFormulaGuards(cell));
   return `\uFEFF${formatCsv(
     rows.map((cells) => cells.map(harmless)),
     separator,
   )}`;
+}
+
+/** One cell's text as `spreadsheet` writes it. */
+export function addFormulaGuards(cell: string): string {
+  return cell.replaceAll(NEEDS_GUARD, "'$&");
 }
 
 /** A cell's text without the apostrophes that `spreadsheet` adds, or the one that people type to keep the zeros of `'007`. */

@@ -6,6 +6,7 @@ import { isWordOfTitle } from '../../../workspace/exercises/course-file.ts';
 import type { ScoreScale } from '../judging/grade-checkout.ts';
 import { QUIZ_POINTS } from '../quiz/points.ts';
 import { lineError } from '../sheet.ts';
+import { DEADLINE_EXAMPLE, parseDeadline } from './deadline.ts';
 
 export interface AssignmentFile {
   readonly exercises: readonly AssignedExercise[];
@@ -13,6 +14,10 @@ export interface AssignmentFile {
   readonly cap: number | undefined;
   /** The title of a column in Canvas's gradebook, and the line that has it. */
   readonly column: { readonly title: string; readonly line: number } | undefined;
+  /** See `parseDeadline`. */
+  readonly deadline: number | undefined;
+  /** What each late exercise loses, as a cell `penalty` would say it: `10%` of its maximum, or `10` points. */
+  readonly latePenalty: string | undefined;
 }
 
 export interface AssignedExercise {
@@ -28,6 +33,8 @@ export function parseAssignment(file: string, text: string): AssignmentFile {
   const assigned: AssignedExercise[] = [];
   const settings = new Map<SettingName, string>();
   let column: AssignmentFile['column'];
+  let deadline: number | undefined;
+  let latePenalty: string | undefined;
   for (const [nth, typed] of text.split('\n').entries()) {
     const wrong: Wrong = (why) => lineError(file, nth + 1, why);
     const line = typed.normalize('NFC').replaceAll(/\s+/g, ' ').trim();
@@ -38,7 +45,20 @@ export function parseAssignment(file: string, text: string): AssignmentFile {
       column = { title: unquoted(title), line: nth + 1 };
       continue;
     }
-    const [start = '', ...pairs] = line.replace(/#.*/, '').split(/(?<![\w-])([a-z][\w-]*) ?[=:]/i);
+    const bare = line.replace(/ ?#.*/, '');
+    const [, date] = DEADLINE_LINE.exec(bare) ?? [];
+    if (date !== undefined) {
+      if (deadline !== undefined) throw wrong('deadline is set twice');
+      deadline = parseDeadline(unquoted(date), wrong);
+      continue;
+    }
+    const [, penalty] = LATE_LINE.exec(bare) ?? [];
+    if (penalty !== undefined) {
+      if (latePenalty !== undefined) throw wrong('late is set twice');
+      latePenalty = penaltyIn(unquoted(penalty), wrong);
+      continue;
+    }
+    const [start = '', ...pairs] = bare.split(/(?<![\w-])([a-z][\w-]*) ?[=:]/i);
     if (start.trim() === '') {
       addSettings(settings, pairs, ['seed', 'cap'], wrong);
       continue;
@@ -58,7 +78,20 @@ export function parseAssignment(file: string, text: string): AssignmentFile {
     seed: numberFor(settings, 'seed'),
     cap: numberFor(settings, 'cap'),
     column,
+    deadline,
+    latePenalty,
   };
+}
+
+/** A bare 0.1 may be meant as 10%, so it's refused. */
+function penaltyIn(typed: string, wrong: Wrong): string {
+  const [, digits = '', percent] = PENALTY.exec(typed) ?? [];
+  const number = Number.parseFloat(digits.replace(',', '.'));
+  if (percent ? number <= 100 : number === 0 || number >= 1)
+    return `${number}${percent ? '%' : ''}`;
+  throw wrong(
+    `late has to be one penalty for all late work, as in 'late=10%' or 'late=5 points', not '${typed}'. Any other goes into the column 'penalty' of marks.csv`,
+  );
 }
 
 /** Words of its own title may follow an exercise's number. Any other word may be a second exercise, or a mistyped setting. */
@@ -127,5 +160,8 @@ const VALUES = {
   of: [/^[1-9]\d*([.,]\d\d?)?$/, 'a number of at least 1'],
   share: PERCENTAGE,
 } as const;
+const DEADLINE_LINE = /^(?:deadline|due(?:[ _-]?date)?)(?: ?[=:] ?| )(.*)$/i;
+const LATE_LINE = /^(?:late(?:[ _-]?(?:work|penalty))?|penalty)(?: ?[=:] ?| )(.*)$/i;
+const PENALTY = /^[-−–]? ?(\d+(?:[.,]\d\d?)?) ?(?:(%|per ?cent)|points?|pts?\.?)?(?: off)?$/i;
 export const SCORE_EXAMPLE = 'score=report of=20 share=25%';
-const EXAMPLE = `a line reads '05', '05 ${SCORE_EXAMPLE}', 'column=Week 1', 'seed=4711' or 'cap=50'`;
+const EXAMPLE = `a line reads '05', '05 ${SCORE_EXAMPLE}', 'column=Week 1', 'seed=4711', 'cap=50', 'late=10%' or '${DEADLINE_EXAMPLE}'`;

@@ -8,9 +8,8 @@ import type { Comparison, Decisions, JudgedClass } from '../marks/decisions.ts';
 import { codePointsOf, testedPointsOf } from '../marks/scores.ts';
 import { questionKey } from '../questions/answers.ts';
 import { versionKey } from '../questions/choices.ts';
-import type { LastRun, RecordedWork } from '../record/last-run.ts';
+import { isSameColumn, type LastRun, type RecordedWork } from '../record/last-run.ts';
 import type { GradeRecord, UploadedMark, UploadedPart } from '../record/uploads.ts';
-import { ASSIGNMENT_ID } from '../reports/gradebook.ts';
 import type { AssignmentFile } from './assignment-file.ts';
 import type { MarksTable } from './marks-table.ts';
 import { type CurrentVersion, filesKeyOf, listCurrentVersions } from './versions.ts';
@@ -216,14 +215,6 @@ function compareTests(last: LastRun, now: LastRun): readonly string[] {
     const cause = old.seed === work.seed ? '' : ' with another seed';
     return `the tests of ${numberOf(exercise)} give the same code other points${cause} (such as ${work.tested} instead of ${old.tested})`;
   });
-}
-
-/** Canvas keeps a column's id when it's renamed, and a new column has none until the first import. */
-function isSameColumn(one: string | undefined, other: string | undefined): boolean {
-  if (one === undefined || other === undefined) return true;
-  const [id, otherId] = [one, other].map((title) => ASSIGNMENT_ID.exec(title)?.[0]);
-  if (id && otherId) return id === otherId;
-  return one.replace(ASSIGNMENT_ID, '') === other.replace(ASSIGNMENT_ID, '');
 }
 
 function isOtherWorksheet({ participants: before }: LastRun, { participants }: LastRun): boolean {

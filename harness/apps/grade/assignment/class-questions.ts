@@ -2,10 +2,11 @@
 // it has a row of its own in `marks.csv`, and only the marks that depend on it wait for the answer.
 import { numberOf } from '../../../workspace/exercises/catalog.ts';
 import { type Graded, hasMark } from '../judging/grade-checkout.ts';
-import type { ClassQuestion, Comparison, JudgedClass } from '../marks/decisions.ts';
+import type { ClassQuestion, Comparison, Decisions, JudgedClass } from '../marks/decisions.ts';
 import { type ChosenCandidates, questionKey } from '../questions/answers.ts';
 import type { UploadedMark } from '../record/uploads.ts';
 import type { Gradebook } from '../reports/gradebook.ts';
+import { DEADLINE_EXAMPLE, formatTime } from './deadline.ts';
 
 /**
  * Asks about the exercises that hand-ins from a platform lack, because a download may only have each student's last
@@ -68,6 +69,47 @@ function labelOf({ id, name }: Graded, exercise: string): string {
 }
 
 /**
+ * Asks for the deadline if later attempts replace earlier ones, and the platform doesn't say who was late. The answer A
+ * names the last of them, so an attempt that comes later still is asked about again.
+ */
+export function askAboutDeadline(
+  { grades, checkouts, corrections }: JudgedClass,
+  answers: ChosenCandidates,
+): Pick<Comparison, 'questions' | 'accepted'> {
+  const answered = [...answers].filter(([, { candidate }]) => candidate.startsWith(ON_TIME));
+  const isOnTime = (time: string) =>
+    answered.some(([, { candidate }]) => time <= candidate.slice(ON_TIME.length));
+  // A mark or a penalty in an attempt's row says what the lecturer wants for it.
+  const decided = corrections.filter(
+    (it) => it.isConfirmed || (it.points ?? it.penalty) !== undefined,
+  );
+  const counted = grades[0]?.exercises.filter(({ weight }) => weight !== 0) ?? [];
+  const doubted = checkouts.flatMap(({ checkout, name, timingOf }) =>
+    counted
+      .filter(({ id }) => !decided.some((it) => it.checkout === checkout && it.id === id))
+      .flatMap(({ id }) => timingOf?.(id).doubtedTime ?? [])
+      .map((time) => ({ checkout, name, time: formatTime(time) }))
+      .filter(({ time }) => !isOnTime(time)),
+  );
+  const accepted = answered.map(([key]) => key);
+  const last = doubted
+    .map(({ time }) => time)
+    .toSorted()
+    .at(-1);
+  if (last === undefined) return { questions: [], accepted };
+
+  const people = new Set(doubted.map(({ name, time }) => `${name} (${time})`));
+  const question = {
+    key: questionKey([ON_TIME, last]),
+    heading: 'Deadline',
+    text: `A later attempt replaces an earlier one for ${[...people].join('; ')}, and Blackboard's download doesn't say who was late. Add a line such as '${DEADLINE_EXAMPLE}' to assignment.txt, or answer A if all these attempts count.`,
+    candidate: `A: ${ON_TIME}${last}`,
+    withholds: doubted.map(({ checkout }) => checkout),
+  };
+  return { questions: [question], accepted };
+}
+
+/**
  * Asks about those of the platform's settings that would change a mark during the import. No export shows them, and
  * they belong to the assignment, so each is asked about once.
  *
@@ -77,13 +119,14 @@ function labelOf({ id, name }: Graded, exercise: string): string {
 export function askAboutSettings(
   upload: ReturnType<Gradebook> | undefined,
   earlier: readonly UploadedMark[],
-  answers: ChosenCandidates,
+  { answers, hasLatePenalty }: Decisions,
 ): Pick<Comparison, 'questions' | 'accepted'> {
   const { people = [], inUnevenGroups = [] } = upload ?? {};
   const uploadedPenalties = earlier.filter(
     ({ output, parts }) => output === 'gradebook' && parts.some(({ penalty }) => penalty),
   );
-  const penalised = people
+  // Whoever gives all late work a penalty in assignment.txt has said where their late policy is.
+  const penalised = (hasLatePenalty ? [] : people)
     .filter(({ isLate, exercises }) => isLate && exercises.some(({ penalty }) => penalty))
     .filter(({ id }) => !uploadedPenalties.some(({ student }) => student === id));
   const groups = new Set(inUnevenGroups.map(({ group }) => group));
@@ -112,3 +155,4 @@ export function askAboutSettings(
 
 /** Answers in `marks.csv` are recognised by these words, so they're part of that file's format. */
 const WITHOUT = 'no points for ';
+const ON_TIME = 'count all attempts up to ';

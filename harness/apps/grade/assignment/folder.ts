@@ -12,22 +12,25 @@ import {
 import { tryToGet } from '../../../workspace/system/try-to-get.ts';
 import { ZIP_NAMES } from '../feedback/return-address.ts';
 import type { GradeOptions, GradingJob } from '../job.ts';
-import { readRecord } from '../record/uploads.ts';
-import { ASSIGNMENT_ID, titleOfNewColumn } from '../reports/gradebook.ts';
+import { ASSIGNMENT_ID } from '../record/last-run.ts';
+import { type GradeRecord, readRecord } from '../record/uploads.ts';
+import { titleOfNewColumn } from '../reports/gradebook.ts';
 import { liesIn } from '../reports/outputs.ts';
 import { readRoster, type Roster } from '../roster/roster.ts';
 import { REMARKS } from '../run-job.ts';
 import { type AssignmentFile, parseAssignment } from './assignment-file.ts';
 import { withComparison } from './changes.ts';
 import { withGroups } from './groups.ts';
-import { type MarksTable, readMarksTable } from './marks-table.ts';
+import type { MarksTable } from './marks-table.ts';
 import { findOtherTables, type OtherTable } from './other-tables.ts';
+import { openMarksTable } from './recorded-table.ts';
 import { decisionsIn } from './table-decisions.ts';
 import { exactText } from '../../../workspace/system/exact-text.ts';
 
 export interface OpenAssignment {
   readonly paths: ReturnType<typeof pathsBeside>;
   readonly settings: AssignmentFile;
+  readonly record: GradeRecord;
   readonly table: MarksTable;
   readonly otherTables: readonly OtherTable[];
   /** It has no outputs yet. */
@@ -56,7 +59,7 @@ export function openAssignment(typed: string): OpenAssignment {
   const formerIds = new Set(record.lastRun?.works.map(({ student }) => student));
   const list = exists(paths.list) ? { ...readRoster(paths.list), formerIds } : undefined;
   const roster = exists(paths.groups) ? withGroups(list, paths.groups) : list;
-  const table = readMarksTable(paths.marks);
+  const table = openMarksTable(paths.marks, record, paths.record);
   const { seed, cap } = settings;
   const only = settings.exercises.map(({ exercise }) => exercise.id);
   const otherTables = findOtherTables(table);
@@ -74,7 +77,7 @@ export function openAssignment(typed: string): OpenAssignment {
     uploads: record.marks,
     ...REMARKS,
   };
-  return { paths, settings, table, otherTables, job };
+  return { paths, settings, record, table, otherTables, job };
 }
 
 /**
@@ -86,9 +89,9 @@ export function openAssignment(typed: string): OpenAssignment {
 export function removeEarlierUploads(typed: string): void {
   const path = typedPath(typed, workingDirectory());
   if (path === undefined || !exists(path)) return;
-  const { upload, grades, feedback } = pathsBeside(exists(typed) ? typed : path);
+  const { upload, fullUpload, grades, feedback } = pathsBeside(exists(typed) ? typed : path);
   const zips = Object.values(ZIP_NAMES).map((name) => join(feedback, name));
-  const files = [upload, grades, ...zips].filter(exists);
+  const files = [upload, fullUpload, grades, ...zips].filter(exists);
   for (const file of files) tryToGet(() => removeFile(resolve(workingDirectory(), file)));
   const left = files.find(exists);
   if (left)
@@ -129,6 +132,7 @@ function pathsBeside(settings: string) {
     marks: at('marks.csv'),
     parts: at('parts'),
     upload: at('results', 'upload.csv'),
+    fullUpload: at('results', 'full-upload.csv'),
     grades: at('results', 'grades.csv'),
     feedback: at('results', 'feedback'),
     record: at('results', 'record.json'),

@@ -13,12 +13,14 @@ import type { GradeOptions, GradingJob } from '../job.ts';
 import { isThere } from '../judging/grade-checkout.ts';
 import type { ClassPart } from '../parts.ts';
 import { writeQuiz } from '../quiz/quiz.ts';
+import { ASSIGNMENT_ID } from '../record/last-run.ts';
 import { recordLastRun } from '../record/uploads.ts';
-import { ASSIGNMENT_ID, gradebookFor } from '../reports/gradebook.ts';
+import { gradebookFor } from '../reports/gradebook.ts';
 import { sourcesIn } from '../reports/write-grades.ts';
 import { describeRoster } from '../roster/roster.ts';
 import { REMARKS, runGradingJob } from '../run-job.ts';
 import { lineError } from '../sheet.ts';
+import { formatTime } from './deadline.ts';
 import {
   allowOptions,
   columnsFor,
@@ -49,6 +51,7 @@ export async function gradeAssignment(typed: string, given: GradeOptions): Promi
   return runGradingJob(job, {
     writeTable(graded) {
       const openRows = updateMarksTable(table, graded, delimiter, paths.record);
+      for (const sentence of remarksOnLateness(assignment, graded)) job.say(sentence);
       // A copy whose decisions are all in marks.csv may still be the newer one, with a cell that was emptied.
       for (const { file } of assignment.otherTables)
         job.say(`${file} is ignored, because only ${table.file} counts.`);
@@ -81,8 +84,24 @@ function describeSettings({ settings, paths, job: { roster } }: OpenAssignment):
   return `This assignment counts ${numbers}, with ${rules}. ${people}`;
 }
 
+/** Says what the lines about late work do, and what they can't know. */
+function remarksOnLateness(
+  { settings: { deadline, latePenalty }, paths }: OpenAssignment,
+  { checkouts }: ClassGrades,
+): readonly string[] {
+  const isTimed = checkouts.some((it) => it.isTimed);
+  return [
+    deadline !== undefined &&
+      (isTimed
+        ? `Attempts after ${formatTime(deadline)} are late.`
+        : `The deadline in ${paths.settings} has no effect, because only Blackboard's download says when an attempt was sent.`),
+    latePenalty !== undefined &&
+      `Each exercise that's marked 'sent late' in ${paths.marks} loses ${latePenalty.endsWith('%') ? `${latePenalty} of its maximum` : `${latePenalty} points`}, unless its row has a 'penalty'. If your platform has a late policy, turn that off, or students lose points twice.`,
+  ].filter((it) => it !== false);
+}
+
 function withOutputs(assignment: OpenAssignment, given: GradeOptions): GradingJob {
-  const { job, paths } = assignment;
+  const { job, paths, record } = assignment;
   const hasUpload = job.roster?.platform === 'Canvas' || job.roster?.platform === 'Moodle';
   if (given.overwrite && !hasUpload)
     throw new UserError(
@@ -98,10 +117,11 @@ function withOutputs(assignment: OpenAssignment, given: GradeOptions): GradingJo
     ...job.options,
     assignment: findColumn(assignment),
     gradebook: hasUpload ? paths.upload : undefined,
+    fullGradebook: paths.fullUpload,
     csv: paths.grades,
     feedback: paths.feedback,
   };
-  const gradebook = job.roster && hasUpload ? gradebookFor(job.roster, options) : undefined;
+  const gradebook = job.roster && hasUpload ? gradebookFor(job.roster, options, record) : undefined;
   return {
     ...job,
     options,

@@ -43,18 +43,29 @@ export interface MarksTable {
   /** The header's cells in lower case. */
   readonly titles: readonly string[];
   readonly rows: readonly MarksRow[];
+  /** Set if the file has gone, and these are its cells after the last run. */
+  readonly isFromRecord?: true;
 }
 
 /** @throws UserError if a column is missing, or a number stands where it wouldn't count */
 export function readMarksTable(file: string): MarksTable {
   if (!existsSync(resolve(workingDirectory(), file)))
     return { file, delimiter: undefined, head: [MARKS_TITLES], titles: MARKS_TITLES, rows: [] };
-  const { rows: all, delimiter } = readSheet(file);
+  const { rows, delimiter } = readSheet(file);
+  return parseMarksTable(file, rows, delimiter);
+}
+
+/** @throws UserError as `readMarksTable` does */
+export function parseMarksTable(
+  file: string,
+  all: readonly SheetRow[],
+  delimiter: string,
+): MarksTable {
   const header = findHeader(all, countMarksTitles) ?? all[0];
   if (header === undefined)
     throw new UserError(
       `${file} is empty, so your decisions may be lost.`,
-      'restore that file, or delete it to begin without any',
+      'restore that file, or delete it to get back the decisions of the last run',
     );
   const titles = lowered(header);
   const added = SUMMARY_TITLES.filter((title) => !titles.includes(title));
@@ -168,15 +179,16 @@ export function writeMarksTable(
   rows: readonly (readonly string[])[],
   delimiter: string,
 ): void {
-  const { file } = table;
-  if (!isDeepStrictEqual(readMarksTable(file), table))
+  const { file, isFromRecord } = table;
+  const saved = readMarksTable(file);
+  if (isFromRecord ? saved.delimiter !== undefined : !isDeepStrictEqual(saved, table))
     throw new UserError(
       `${file} was saved during this run, so these marks are out of date.`,
       'run this again',
     );
   // The file may be open in a spreadsheet, so it's left alone unless there's news.
   if (
-    delimiter === table.delimiter &&
+    delimiter === saved.delimiter &&
     isDeepStrictEqual(
       rows,
       table.rows.map(({ cells }) => cells),

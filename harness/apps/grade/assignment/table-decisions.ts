@@ -1,5 +1,6 @@
 // Works out what the lecturer's cells in `marks.csv` decide. A cell only counts for the version that its row is about,
 // and where cells leave a doubt, the mark is withheld.
+import { UserError } from '../../../base/user-error.js';
 import { numberOf } from '../../../workspace/exercises/catalog.ts';
 import type { ScoreScale } from '../judging/grade-checkout.ts';
 import {
@@ -15,6 +16,7 @@ import { type ChosenCandidate, findChosen } from '../questions/answers.ts';
 import type { GradeRecord } from '../record/uploads.ts';
 import { lineError } from '../sheet.ts';
 import { type AssignmentFile, SCORE_EXAMPLE } from './assignment-file.ts';
+import { DEADLINE_EXAMPLE } from './deadline.ts';
 import { type MarksRow, type MarksTable, type MarksTitle, unsigned } from './marks-table.ts';
 import { doubtMisplacedNumbers } from './misplaced-numbers.ts';
 import { doubtOtherTable, type OtherTable } from './other-tables.ts';
@@ -46,6 +48,8 @@ export function decisionsIn(
   return {
     table: table.file,
     answers,
+    deadline: settings.deadline,
+    hasLatePenalty: settings.latePenalty !== undefined,
     read: (found) => decide(table, settings, evidence, found),
   };
 }
@@ -104,11 +108,35 @@ function decide(
   const scales = new Map(
     settings.exercises.flatMap(({ exercise, scale }) => (scale ? [[exercise.id, scale]] : [])),
   );
+  const latePenaltyOf = findLatePenalties(settings, found, maximums);
   return {
-    corrections: all.map((it) => correctionOf(it, groupOf(it))),
+    corrections: all.map((it) => correctionOf(it, groupOf(it), latePenaltyOf(it))),
     scales,
     doubts: [...doubts, ...misplaced],
   };
+}
+
+/**
+ * Returns a function that gives the points which a version loses by the line `late` in `assignment.txt`.
+ *
+ * @throws UserError if only a deadline could say who was late, and there's none
+ */
+function findLatePenalties(
+  { latePenalty, deadline }: AssignmentFile,
+  { checkouts }: FoundClass,
+  maximums: ReadonlyMap<string, number>,
+): (version: CurrentVersion) => number | undefined {
+  if (latePenalty === undefined) return () => undefined;
+  if (deadline === undefined && checkouts.some(({ isTimed }) => isTimed))
+    throw new UserError(
+      "assignment.txt has a penalty for late work, but Blackboard's download doesn't say who was late.",
+      `add a line such as '${DEADLINE_EXAMPLE}' to that file, and run this again`,
+    );
+  const timings = new Map(checkouts.map(({ checkout, timingOf }) => [checkout, timingOf]));
+  return ({ person, exercise: { id } }) =>
+    timings.get(person.checkout)?.(id).isLate
+      ? pointsIn(latePenalty, maximums.get(id)!)
+      : undefined;
 }
 
 /** @throws UserError if a cell can't be read */
@@ -166,7 +194,11 @@ function checkOwnerRows(file: string, rows: readonly MarksRow[]): void {
   }
 }
 
-function correctionOf(version: DecidedVersion, group: readonly DecidedVersion[]): Correction {
+function correctionOf(
+  version: DecidedVersion,
+  group: readonly DecidedVersion[],
+  latePenalty: number | undefined,
+): Correction {
   const { person, exercise, entries, subject } = version;
   const mark = cellOf(version, 'mark');
   // If a question's candidate A is no attempt at all, choosing it gives 0.
@@ -176,7 +208,7 @@ function correctionOf(version: DecidedVersion, group: readonly DecidedVersion[])
     id: exercise.id,
     points: typeof mark === 'number' ? mark : isZero ? 0 : undefined,
     isConfirmed: mark === 'A',
-    penalty: cellOf(version, 'penalty'),
+    penalty: cellOf(version, 'penalty') ?? latePenalty,
     score: cellOf(version, 'score'),
     comment: [...new Set(entries.flatMap(({ row }) => row.comment || []))].join(' ') || undefined,
   };

@@ -2,13 +2,11 @@
 // empty row, so that the lines which a message names stay where they are.
 import { numberOf } from '../../../workspace/exercises/catalog.ts';
 import type { ClassGrades } from '../grade-class.ts';
-import type { Checkout } from '../hand-ins/checkouts.ts';
-import { uploadOn } from '../hand-ins/platforms.ts';
 import { hasMark, isThere } from '../judging/grade-checkout.ts';
 import { testedPointsOf } from '../marks/scores.ts';
 import { copyFiles } from '../questions/copies-to-mend.ts';
 import type { QuestionRow } from '../questions/question-rows.ts';
-import { readRecord, recordShown } from '../record/uploads.ts';
+import { readRecord, recordTable } from '../record/uploads.ts';
 import { NOT_HANDED_IN } from '../roster/match-roster.ts';
 import { REMARKS } from '../run-job.ts';
 import {
@@ -76,12 +74,20 @@ export function updateMarksTable(
     const question = isAnswered ? '' : hasLeft ? HAS_LEFT : NO_LONGER_COUNTS;
     return [withCells({ key, question, 'final mark': '' }, cells)];
   });
-  writeMarksTable(table, [...kept, ...[...added].map((own) => withCells(own))], delimiter);
+  const written = [...kept, ...[...added].map((own) => withCells(own))];
+  writeMarksTable(table, written, delimiter);
+  if (table.isFromRecord)
+    REMARKS.say(
+      `${file} had gone, so it's back with your decisions as the last run saw them. To undo one, empty its cell.`,
+    );
   const shown = [...rows, ...current.values()].flatMap(({ key }) => {
     const tests = current.get(key)?.tests ?? record.shown?.[key];
     return tests ? [[key, tests] as const] : [];
   });
-  recordShown(recordFile, Object.fromEntries(shown));
+  recordTable(recordFile, {
+    shown: Object.fromEntries(shown),
+    table: { delimiter, rows: [...table.head, ...written] },
+  });
   if (outdated.length > 0)
     REMARKS.say(
       `What's in ${nameLines(outdated, file)} doesn't count, because it's about earlier versions, or about students or exercises that have left.`,
@@ -94,13 +100,6 @@ export function updateMarksTable(
 
 const HAS_LEFT =
   "This student or exercise isn't in the assignment any more, so the row no longer counts.";
-
-/** Canvas says of each file whether it was late, and a class list only of each student. */
-function isSentLate({ filesFor, isLate = false }: Checkout, exercise: string): boolean {
-  const way = filesFor?.(exercise).countedWay;
-  const upload = way && uploadOn(way);
-  return upload?.platform === 'Canvas' ? upload.isLate : isLate;
-}
 
 function nameLines(lines: readonly number[], file: string): string {
   return `${lines.length === 1 ? 'line' : 'lines'} ${lines.join(', ')} of ${file}`;
@@ -131,7 +130,7 @@ function currentRows(
       question: [...new Set(texts)].join(' ').replaceAll(/\s+/g, ' '),
       ...offerOf(open.find((question) => question.key === filesKey)),
       key,
-      'sent late': handIn && isThere(grade) && isSentLate(handIn, exercise.id) ? 'late' : '',
+      'sent late': hasMark(grade) && handIn?.timingOf?.(exercise.id).isLate ? 'late' : '',
       'final mark': questions.length > 0 ? 'withheld' : final,
     };
   });

@@ -42,6 +42,17 @@ export function uploadOn([, ...names]: Way): Upload | undefined {
   return names.map(uploadNamed).find((each) => each !== undefined);
 }
 
+/**
+ * Whether an upload came after the deadline. Undefined unless Canvas says so, or Blackboard's time and a deadline do.
+ *
+ * @param deadline as the digits of `time`
+ */
+export function isLateUpload(way: Way, deadline: number | undefined): boolean | undefined {
+  const upload = uploadOn(way);
+  if (upload?.platform === 'Canvas') return upload.isLate;
+  return upload?.time && deadline ? upload.time > deadline : undefined;
+}
+
 /** A key that all uploads of one person or group share, even if their name has changed. Blackboard has only logins. */
 export function accountOf({ platform, name, id }: Upload): string {
   return `${platform}/${platform === 'Blackboard' ? name : id || name}`;

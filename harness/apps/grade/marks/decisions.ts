@@ -12,6 +12,10 @@ import type { NamedPerson } from '../roster/typed-names.ts';
 /** The instructor's table. It's read in two steps, because the answers decide whose hand-ins there are. */
 export interface Decisions extends AnswerKeys {
   readonly answers: ChosenCandidates;
+  /** See `parseDeadline`. */
+  readonly deadline?: number | undefined;
+  /** Whether one penalty applies to all late work. */
+  readonly hasLatePenalty?: boolean;
   /** @throws UserError with the file and the line, if the table is wrong. That's before any hand-in is judged */
   read(found: FoundClass): DecidedMarks;
   /** Compares the run with the last one, if there's a record of that. */

@@ -193,7 +193,10 @@ function choiceRow({ person, choice, questions, grades }: OpenChoice): QuestionR
     candidates: [
       ...judged,
       ...(needsMending && !hasMendedCopy ? [offer] : []),
-      ...documents.map(({ way }) => `not judged: ${joinWay(way)}`),
+      ...documents.map(
+        ({ way, read }) =>
+          `not judged: ${joinWay(way)}${read() ? '' : " (it's too large or can't be read, so this row's folder has no copy)"}`,
+      ),
     ],
     files,
   };

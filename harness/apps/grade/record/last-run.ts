@@ -39,3 +39,14 @@ export const LastRun = v.strictObject({
   /** The keys of the questions about a change that the lecturer has accepted. */
   accepted: readonlyList(FilledText),
 });
+
+/** Canvas keeps a column's id when it's renamed, and a new column has none until the first import. */
+export function isSameColumn(one: string | undefined, other: string | undefined): boolean {
+  if (one === undefined || other === undefined) return true;
+  const [id, otherId] = [one, other].map((title) => ASSIGNMENT_ID.exec(title)?.[0]);
+  if (id && otherId) return id === otherId;
+  return one.replace(ASSIGNMENT_ID, '') === other.replace(ASSIGNMENT_ID, '');
+}
+
+/** Ends the title of each assignment in Canvas's list. */
+export const ASSIGNMENT_ID = / \(\d+\)$/;

@@ -1,5 +1,5 @@
-// A record of what each uploaded mark was made of, so that a later run can say why it gives another one. No mark is
-// ever taken from this record.
+// A record of what each uploaded mark was made of, so that a later run can say why it gives another one, and
+// doesn't upload it twice. It also has a copy of `marks.csv`, which only counts if that file has gone.
 import * as v from 'valibot';
 import { type ExerciseGrade, type Graded, isThere } from '../judging/grade-checkout.ts';
 import { codePointsOf, nameOfScore, testedPointsOf } from '../marks/scores.ts';
@@ -37,6 +37,27 @@ const UploadedMark = v.strictObject({
   parts: readonlyList(UploadedPart),
 });
 
+export type SentMark = v.InferOutput<typeof SentMark>;
+const SentMark = v.strictObject({
+  student: FilledText,
+  mark: FiniteNumber,
+  /** The mark that the class list had for this student, if any. A list that still has it doesn't show the import. */
+  replaced: v.optional(FiniteNumber),
+  /** Only Canvas has columns. Moodle gives a student another id in each assignment instead. */
+  column: v.optional(FilledText),
+});
+
+/** The marks that uploads had, as upload-history.ts needs them. */
+export type UploadHistory = v.InferOutput<typeof UploadHistory>;
+const UploadHistory = v.strictObject({
+  earlier: readonlyList(SentMark),
+  latest: readonlyList(SentMark),
+  /** Whether each run of the latest upload has had open questions. */
+  isDraft: v.boolean(),
+  /** The ids of the students who had an open question, and the digests of the code whose owner was in doubt. */
+  awaited: readonlyList(FilledText),
+});
+
 export type GradeRecord = v.InferOutput<typeof GradeRecord>;
 const GradeRecord = v.strictObject({
   /** Oldest first. */
@@ -45,6 +66,14 @@ const GradeRecord = v.strictObject({
   lastRun: v.optional(LastRun),
   /** By a row's key, what `grade` last had for its cell `tests` in marks.csv. That shows what was typed over it. */
   shown: v.optional(v.record(v.string(), FilledText)),
+  /** The cells of marks.csv after the last run. A record of 0.16.0 has neither this nor `uploads`. */
+  table: v.optional(
+    v.strictObject({
+      delimiter: v.pipe(v.string(), v.length(1)),
+      rows: readonlyList(readonlyList(v.string())),
+    }),
+  ),
+  uploads: v.optional(UploadHistory),
 });
 
 export function toUploadedMark(
@@ -85,17 +114,25 @@ export function recordLastRun(file: string, lastRun: LastRun): void {
   writeMemoryFile(file, { ...readRecord(file), lastRun });
 }
 
-export function recordShown(file: string, shown: GradeRecord['shown']): void {
-  writeMemoryFile(file, { ...readRecord(file), shown });
+export function recordTable(file: string, cells: Pick<GradeRecord, 'shown' | 'table'>): void {
+  writeMemoryFile(file, { ...readRecord(file), ...cells });
 }
 
 /** A student's other marks stay in the record, because we can't know which upload the instructor imports. */
-export function recordUploads(file: string, marks: readonly UploadedMark[]): void {
+export function recordUploads(
+  file: string,
+  marks: readonly UploadedMark[],
+  uploads: UploadHistory | undefined,
+): void {
   const keyOf = (each: UploadedMark) => `${uploadSubjectOf(each)} ${each.mark}`;
   const renewed = new Set(marks.map(keyOf));
   const record = readRecord(file);
   const kept = record.marks.filter((each) => !renewed.has(keyOf(each)));
-  writeMemoryFile(file, { ...record, marks: [...kept, ...marks] });
+  writeMemoryFile(file, {
+    ...record,
+    marks: [...kept, ...marks],
+    uploads: uploads ?? record.uploads,
+  });
 }
 
 /** The same text for all marks of one student for one assignment. */

@@ -41,7 +41,10 @@ export class ChangingCourseDesk {
     for (const attempt of this.#course.paperwork.handIns) this.#writeAttempt(attempt);
     const overwrite = appellant ? ['--overwrite', this.#idOf(appellant)] : [];
     const { exitCode, said } = await this.#folder.gradeIndividually('assignment.txt', ...overwrite);
-    const [head = [], ...rows] = exitCode === 2 ? [] : this.#folder.read('results/upload.csv');
+    const offered = this.#course.paperwork.isListStale
+      ? this.#folder.read('results/upload.csv')
+      : this.#folder.readUpload('.');
+    const [head = [], ...rows] = exitCode === 2 ? [] : offered;
     const upload = rows.slice(isMoodle ? 0 : 1).map((row) => ({
       student: row[isMoodle ? 1 : 0] as Classmate,
       column: isMoodle ? assignment.meant.column : head[3]!.split(' ')[0]!,
@@ -72,6 +75,10 @@ export class ChangingCourseDesk {
       const download = `download-${course.attemptFor(student, exercise)?.serial}/`;
       return candidates.split(' | ').find((it) => it.includes(download))?.[0] ?? 'A';
     });
+  }
+
+  deleteTable(): void {
+    this.#remove('marks.csv');
   }
 
   copyFolder(): void {

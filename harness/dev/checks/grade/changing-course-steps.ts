@@ -20,7 +20,10 @@ export type ChangeKind =
   | 'stale list'
   | 'leaver'
   | 'stale groups'
-  | 'copied folder';
+  | 'copied folder'
+  | 'newcomer and old list'
+  | 'unimported upload'
+  | 'deleted table';
 
 type Step = fc.AsyncCommand<ChangingCourse, ChangingCourseDesk>;
 
@@ -113,6 +116,66 @@ function downloadAndGrade(keeps: boolean): Step {
     },
   );
 }
+
+/** The platform may have changed anybody's uploaded mark by now. One that was only ever entered by hand needs a new list. */
+function gradeNewcomer(student: Classmate, points: number): Step {
+  return step(
+    `${student} hands in ${points} twice, the others get 33 by hand, and grade with the old list`,
+    (course) =>
+      course.assignment.shown !== undefined &&
+      course.circumstances().length === 0 &&
+      course.pointsOf(student, '00') === undefined &&
+      course.cellOf(student) === undefined,
+    async (course, desk) => {
+      for (const other of course.assignment.uploaded) course.enter(other, 33);
+      submit(course, student, { '00': points, '01': points });
+      course.paperwork.handIns = new Set([
+        ...course.paperwork.handIns,
+        course.assignment.attempts.at(-1)!,
+      ]);
+      course.assignment.downloaded.add(course.assignment.attempts.at(-1)!);
+      const { asks, upload, said } = await withOldList(course, () => desk.grade(undefined));
+      const again = upload.filter((row) => course.assignment.uploaded.has(row.student));
+      expect({ asks, again }, `no mark is uploaded twice:${said}`).toEqual({
+        asks: false,
+        again: [],
+      });
+      expect(upload.find((row) => row.student === student)?.mark, said).toBe(points);
+      course.enter(student, points);
+      course.assignment.uploaded.add(student);
+      course.played.add('newcomer and old list');
+    },
+  );
+}
+
+async function withOldList<Result>({ paperwork }: ChangingCourse, run: () => Promise<Result>) {
+  paperwork.isListStale = true;
+  const result = await run();
+  paperwork.isListStale = false;
+  return result;
+}
+
+/** The next run that is imported has to bring these marks to the platform. */
+const gradeWithoutImport = step(
+  'replace the download, grade, and import nothing',
+  (course) => course.lastAttempts().length > 0,
+  async (course, desk) => {
+    download(course, false);
+    for (const { student } of (await desk.grade(undefined)).upload)
+      course.assignment.uploaded.add(student);
+    course.played.add('unimported upload');
+  },
+);
+
+const deleteTable = step(
+  'delete marks.csv, and grade',
+  ({ assignment }) => assignment.shown !== undefined,
+  (course, desk) => {
+    desk.deleteTable();
+    if (course.assignment.decisions.size > 0) course.played.add('deleted table');
+    return gradeAndImport(course, desk);
+  },
+);
 
 function download(course: ChangingCourse, keeps: boolean): void {
   const { paperwork, assignment } = course;
@@ -223,6 +286,7 @@ async function gradeAndImport(
         1,
       );
       course.enter(student, mark);
+      assignment.uploaded.add(student);
     }
     if (!asks) break;
     expect(circumstances, `an ordinary run asks nothing:${said}`).not.toEqual([]);
@@ -281,6 +345,9 @@ export function changeSteps(kinds: readonly ChangeKind[]): fc.Arbitrary<Step>[] 
       fc.tuple(student, points).map((args) => changeGroup(...args)),
       fc.constant(swapGroupNames),
     ),
+    'newcomer and old list': fc.tuple(student, points).map((args) => gradeNewcomer(...args)),
+    'unimported upload': fc.constant(gradeWithoutImport),
+    'deleted table': fc.constant(deleteTable),
     'copied folder': fc.tuple(next, fc.boolean()).map((args) => copyFolder(...args)),
   };
   const frequent = [

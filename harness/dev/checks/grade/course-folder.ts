@@ -38,6 +38,12 @@ export class CourseFolder {
     return existsSync(path) ? rowsIn(path).map(({ cells }) => [...cells]) : [];
   }
 
+  /** The upload that a lecturer imports if their class list is up to date, as when they've never imported anything. */
+  readUpload(assignment: string): string[][] {
+    const full = this.read(join(assignment, 'results/full-upload.csv'));
+    return full.length > 0 ? full : this.read(join(assignment, 'results/upload.csv'));
+  }
+
   /** Writes into somebody's last row of a marks.csv that still counts, as a lecturer does. */
   fill(file: string, person: string, cells: Readonly<Record<string, string | number>>): void {
     const [titles = [], ...rows] = this.read(file);

@@ -1,6 +1,10 @@
 // What a platform's download and export leave open, `grade` asks about, and only the marks that depend on it wait.
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { beforeEach, describe, expect, test, vi } from 'vitest';
+import { zip } from '../../../apps/grade/sample-files.ts';
 import { findExercise } from '../../../workspace/exercises/catalog.ts';
+import { unwrittenStub } from '../../../workspace/exercises/stub-in-git.ts';
 import { CourseFolder } from './course-folder.ts';
 
 vi.mock('../../../workspace/runner/run.ts', () => import('./stubs.ts'));
@@ -38,7 +42,7 @@ function exportMoodle(): void {
 
 async function grade() {
   const run = await course.grade(FILE);
-  const upload = course.read('week/results/upload.csv').flatMap((row) => {
+  const upload = course.readUpload('week').flatMap((row) => {
     const name = row.find((cell) => NAMES.includes(cell));
     return name ? `${name} ${row.findLast(Boolean)}` : [];
   });
@@ -191,6 +195,124 @@ describe('late work', () => {
     expect(await grade()).toEqual(settled('Ada 60, Bob 60'));
     expect(NAMES.flatMap(summaryOf)).toEqual(['late,60 of 100', ',60 of 100', ',']);
   });
+
+  test("loses assignment.txt's penalty in the first run, unless its row has another", async () => {
+    course.write(FILE, '00\n01\nlate=10%');
+    handIn('bob_102_801_', 70, '01');
+    // Ada's 00 was there in time, and Cy's archive can't be read.
+    handIn('first/ada_101_901_', 70);
+    handIn('second/ada_LATE_101_902_', 70);
+    handIn('second/ada_LATE_101_903_', 70, '01');
+    course.write('week/hand-ins/cy_LATE_103_904_work.rar', 'Rar!');
+    for (const number of ['00', '01']) handIn('Cy/', 100, number);
+    course.write(
+      'week/list.csv',
+      course.read('week/list.csv').map((row) => row.slice(0, -1)),
+    );
+    expect(await grade()).toEqual(settled('Ada 130, Bob 140, Cy 180'));
+    expect(summaryOf('Ada')).toEqual([',70 of 100', 'late,60 of 100']);
+    fill('Ada', { penalty: 0 });
+    fill('Cy', { penalty: 30 });
+    expect(await grade()).toEqual(settled('Ada 140, Bob 140, Cy 160'));
+  });
+
+  describe('in Blackboard', () => {
+    const attempt = (login: string, day: string, points: number) =>
+      handIn(`Kata_${login}_attempt_2027-01-${day}-10-00-00_`, points);
+
+    beforeEach(() => {
+      for (const login of ['ada', 'cy']) attempt(login, '04', 20);
+      attempt('ada', '20', 100);
+      attempt('cy', '10', 70);
+    });
+
+    test('is one question, whose answer A only covers the attempts that it named', async () => {
+      expect(await grade()).toEqual(asked('1 open question', 'Bob 70'));
+      fill('Deadline', { mark: 'A' });
+      expect(await grade()).toEqual(settled('Ada 100, Bob 70, Cy 70'));
+      attempt('cy', '21', 100);
+      expect(await grade()).toEqual(asked('for Cy (2027-01-21 10:00:00), and', 'Ada 100, Bob 70'));
+    });
+
+    test('is known by a deadline, and then treated like any other', async () => {
+      course.write(FILE, '00\ndeadline=20 January 2027');
+      expect(await grade()).toEqual(settled('Ada 100, Bob 70, Cy 70'));
+      course.write(FILE, '00\ndeadline=2027-01-15\nlate=25%');
+      expect(await grade()).toEqual(asked('Which counts for 00, the late', 'Bob 70, Cy 70'));
+      fill('Ada', { mark: 'A' });
+      expect(await grade()).toEqual(settled('Ada 75, Bob 70, Cy 70'));
+      fill('Ada', { mark: 'B' });
+      expect(await grade()).toEqual(settled('Ada 20, Bob 70, Cy 70'));
+    });
+
+    test("isn't asked about if no attempt replaces other code", async () => {
+      attempt('ada', '20', 20);
+      attempt('cy', '10', 20);
+      expect(await grade()).toEqual(settled('Ada 20, Bob 70, Cy 20'));
+    });
+
+    test("can't get a penalty without a deadline", async () => {
+      course.write(FILE, '00\nlate=10%');
+      expect((await grade()).said).toContain("Next: add a line such as 'deadline=");
+    });
+  });
+});
+
+describe('beside an untouched stub', () => {
+  const exercise = findExercise('00');
+  const attempt = `${exercise.id}/${exercise.file}`;
+  const stub = { [`exercises/${attempt}`]: unwrittenStub(exercise) };
+  const code = (points: number) => `export const points = ${points};`;
+  const upload = async (files: Record<string, string>) =>
+    writeFileSync(join(course.home, 'week/hand-ins/ada_101_901_kata.zip'), await zip(files));
+
+  beforeEach(() => handIn('bob_102_800_', 70));
+
+  test.each([
+    ['a copy that reset has kept', { ...stub, [`.kata/attempts/001/${attempt}`]: code(100) }],
+    ["a browser's version", { ...stub, [`.kata/browser/${exercise.id}/version-1.ts`]: code(100) }],
+    ['a second file', { ...stub, [`exercises/${attempt.replace('.ts', ' copy.ts')}`]: code(100) }],
+    [
+      "or none, a browser's version",
+      {
+        'exercises/01-lamport-clock/lamport-clock.ts': code(20),
+        [`.kata/browser/${exercise.id}/version-1.ts`]: code(100),
+      },
+    ],
+  ])('%s is one question, and only counts by its letter', async (_, files) => {
+    await upload(files);
+    expect(await grade()).toEqual(asked('1 open question', 'Bob 70'));
+    fill('Ada', { mark: 'B' });
+    expect(await grade()).toEqual(settled('Ada 100, Bob 70'));
+  });
+
+  test.each([
+    ['earn nothing', stub, 0, 'Ada 0, Bob 70'],
+    ['lie beside written code', { [`exercises/${attempt}`]: code(20) }, 100, 'Ada 20, Bob 70'],
+  ])("kept copies that %s aren't asked about", async (_, files, points, marks) => {
+    await upload({ ...files, [`.kata/attempts/001/${attempt}`]: code(points) });
+    expect(await grade()).toEqual(settled(marks));
+  });
+
+  test('a mark from before kept copies were read still counts', async () => {
+    await upload(stub);
+    await grade();
+    fill('Ada', { mark: 40 });
+    await upload({ ...stub, [`.kata/attempts/001/${attempt}`]: code(100) });
+    expect(await grade()).toEqual(settled('Ada 40, Bob 70'));
+  });
+});
+
+test("a member's missing score doesn't hold back the rest of their group", async () => {
+  course.write(FILE, '00 score=oral of=10 share=50%');
+  course.write('week/groups.csv', '101,Red\n102,Red');
+  handIn('Ada/', 70);
+  await grade();
+  fill('Ada', { score: 10 });
+  expect(await grade()).toEqual(asked("also gives the group's mark to Bob", 'Ada 85'));
+  // Now Canvas would replace a mark that Bob already has.
+  exportCanvas('', '33');
+  expect(await grade()).toEqual(asked('Marks differ within Red', ''));
 });
 
 test('a mark that Canvas would give to a member who should have another waits for its setting', async () => {

@@ -1,5 +1,6 @@
 // The model of a semester, and the steps that can happen in it. It knows assignments, versions and decisions, but no file
 // and no option. A `GradingDesk` turns the lecturer's actions into files and command lines.
+import { isDeepStrictEqual } from 'node:util';
 import fc from 'fast-check';
 import { expect } from 'vitest';
 
@@ -16,6 +17,14 @@ export type Decision = readonly [cell: 'mark' | 'penalty' | 'score', value: numb
 /** The marks in an upload or a total. */
 export type Marks = readonly { student: string; week: string; mark: number }[];
 
+/** The marks that a run offers for import, and whether it has open questions. */
+export interface Offer {
+  readonly upload: Marks;
+  readonly asks: boolean;
+}
+/** What the lecturer gets wrong in one run. */
+export type Slip = 'no settings' | 'an old list' | 'no import' | 'a deleted marks.csv';
+
 /** What may happen beyond the two weeks of the manual. */
 export interface SemesterStory {
   readonly authors?: readonly Author[];
@@ -30,18 +39,16 @@ export interface SemesterStory {
   readonly isGroup?: true;
   readonly hasTotal?: true;
   readonly changesMarker?: true;
+  /** The lecturer may keep an old class list, never import an upload, or delete their table of decisions. */
+  readonly isCareless?: true;
 }
 
 export interface GradingDesk {
   /** `files` has the code by exercise. */
   receive(week: Week, student: ModelStudent, files: Record<string, string>): void;
   decide(week: Week, student: ModelStudent, decision: Decision, author: Author): void;
-  /** Returns the upload, or undefined if the run has stopped. */
-  grade(
-    week: Week,
-    overwritten: readonly ModelStudent[],
-    forgets: boolean,
-  ): Promise<Marks | undefined>;
+  /** Returns undefined if the run has stopped. */
+  grade(week: Week, overwritten: readonly ModelStudent[], slip?: Slip): Promise<Offer | undefined>;
   total(): Promise<Marks>;
   /** Goes on with the files that a lecturer would think of sending to a colleague. */
   handOver?(): void;
@@ -58,6 +65,8 @@ class StudentWork {
   readonly authors = new Set<Author>();
   /** Its cell on the platform. */
   cell: number | undefined;
+  /** Whether an upload has had a mark for it, imported or not. */
+  wasUploaded = false;
 
   get decided() {
     return this.decisions.get(this.version) ?? {};
@@ -67,6 +76,10 @@ class StudentWork {
 export class Semester {
   readonly story: SemesterStory;
   readonly graded = new Set<Week>();
+  /** The last run of each week, unless its results have gone. */
+  readonly offers = new Map<Week, Offer>();
+  /** The weeks with decisions that no run has seen. */
+  readonly edited = new Set<Week>();
   readonly #works = new Map<string, StudentWork>();
 
   constructor(story: SemesterStory) {
@@ -136,6 +149,7 @@ function decide(week: Week, student: ModelStudent, [cell, value]: Decision, auth
       const { decisions, decided, authors, version } = semester.work(week, student);
       decisions.set(version, { ...decided, [cell]: value });
       authors.add(author);
+      semester.edited.add(week);
       desk.decide(week, student, [cell, value], author);
     },
   );
@@ -151,16 +165,19 @@ function enterByHand(week: Week, student: ModelStudent): Step {
   );
 }
 
-function gradeAndImport(week: Week, overwrites: boolean, forgets: boolean): Step {
+function gradeAndImport(week: Week, overwrites: boolean, slip: Slip | undefined): Step {
+  const forgets = slip === 'no settings';
   return step(
-    `grade ${week}${overwrites ? ' with --overwrite' : ''}${forgets ? ', forgetting its settings' : ''}`,
+    `grade ${week}${overwrites ? ' with --overwrite' : ''}${slip ? `, with ${slip}` : ''}`,
     (semester) =>
       semester.handedIn(week).length > 0 &&
-      (!forgets || (semester.graded.size > 0 && !semester.graded.has(week))),
+      (!forgets || (semester.graded.size > 0 && !semester.graded.has(week))) &&
+      (slip !== 'a deleted marks.csv' || (semester.offers.has(week) && !semester.edited.has(week))),
     async (semester, desk) => {
-      const upload = await desk.grade(week, overwrites ? semester.handedIn(week) : [], forgets);
-      expect(upload === undefined, 'a run stops exactly if it has no settings').toBe(forgets);
-      if (upload === undefined) return;
+      const offer = await desk.grade(week, overwrites ? semester.handedIn(week) : [], slip);
+      expect(offer === undefined, 'a run stops exactly if it has no settings').toBe(forgets);
+      if (offer === undefined) return;
+      const { upload } = offer;
       for (const row of upload) expect(row.week, 'an upload writes its own column').toBe(week);
       semester.graded.add(week);
       for (const student of STUDENTS) {
@@ -173,11 +190,52 @@ function gradeAndImport(week: Week, overwrites: boolean, forgets: boolean): Step
           expect(uploaded, 'a mark follows from the decisions about its version').toBe(mark);
         else if (mark !== undefined && !desk.mayAsk(week, student))
           expect(work.cell, 'a mark in no doubt is uploaded').toBe(mark);
-        work.cell = uploaded ?? work.cell;
-        work.shown = work.version;
+        if (slip !== 'no import') work.cell = uploaded ?? work.cell;
       }
+      rememberRun(semester, week, offer);
     },
   );
+}
+
+/** An old list can't show what the platform has by now, so no mark may go there a second time. */
+function gradeWithOldList(week: Week): Step {
+  return step(
+    `grade ${week}, with an old list`,
+    ({ offers }) => offers.has(week),
+    async (semester, desk) => {
+      const offer = (await desk.grade(week, [], 'an old list'))!;
+      const last = semester.offers.get(week)!;
+      const works = STUDENTS.map((student) => semester.work(week, student));
+      const hasNewcomer = works.some((it) => it.shown === undefined && it.version !== undefined);
+      // The run says that it replaces the last upload, which may have had open questions or the very same marks.
+      const replacesLast =
+        !hasNewcomer &&
+        (last.asks ||
+          offer.upload.every((row) => last.upload.some((it) => isDeepStrictEqual(it, row))));
+      for (const student of STUDENTS) {
+        const work = semester.work(week, student);
+        const mark = semester.markOf(week, student);
+        const uploaded = offer.upload.find((row) => row.student === student)?.mark;
+        if (work.wasUploaded && !replacesLast)
+          expect(uploaded, 'a mark that may have been changed since stays out').toBeUndefined();
+        else if (uploaded !== undefined) expect(uploaded, 'the mark is right').toBe(mark);
+        else if (!work.wasUploaded && work.cell === undefined && !desk.mayAsk(week, student))
+          expect(mark, 'a new mark is uploaded').toBeUndefined();
+        work.cell = uploaded ?? work.cell;
+      }
+      rememberRun(semester, week, offer);
+    },
+  );
+}
+
+function rememberRun(semester: Semester, week: Week, offer: Offer): void {
+  semester.offers.set(week, offer);
+  semester.edited.delete(week);
+  for (const student of STUDENTS) {
+    const work = semester.work(week, student);
+    work.shown = work.version;
+    work.wasUploaded ||= offer.upload.some((row) => row.student === student);
+  }
 }
 
 const makeTotal = step(
@@ -197,7 +255,10 @@ const makeTotal = step(
 const handOver = step(
   'a second marker takes over',
   ({ graded }) => graded.size > 0,
-  (_, desk) => desk.handOver!(),
+  ({ offers }, desk) => {
+    offers.clear();
+    desk.handOver!();
+  },
 );
 
 export function semesterSteps(story: SemesterStory): fc.Arbitrary<Step>[] {
@@ -210,11 +271,14 @@ export function semesterSteps(story: SemesterStory): fc.Arbitrary<Step>[] {
   ];
   if (story.hasPenalties) decisions.push(['penalty', 25]);
   if (story.hasQuiz) decisions.push(['score', 0], ['score', 45], ['score', 90]);
-  const forgets = story.forgets ? fc.boolean() : fc.constant(false);
+  const slips: (Slip | undefined)[] = [undefined];
+  if (story.forgets) slips.push('no settings');
+  if (story.isCareless) slips.push('no import', 'a deleted marks.csv');
   const frequent = [
     fc.tuple(week, student, fc.constantFrom(20, 70, 100)).map((args) => handIn(...args)),
     fc.tuple(week, student, fc.constantFrom(...decisions), author).map((args) => decide(...args)),
-    fc.tuple(week, fc.boolean(), forgets).map((args) => gradeAndImport(...args)),
+    fc.tuple(week, fc.boolean(), fc.constantFrom(...slips)).map((args) => gradeAndImport(...args)),
+    ...(story.isCareless ? [week.map(gradeWithOldList)] : []),
   ];
   const rare = [story.hasTotal && makeTotal, story.changesMarker && handOver].flatMap((it) =>
     it ? fc.constant(it) : [],

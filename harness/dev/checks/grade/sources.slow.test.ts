@@ -41,7 +41,7 @@ function exportMoodle(...groups: string[]): void {
 
 async function grade(...options: string[]) {
   const run = await course.gradeIndividually(FILE, ...options);
-  const upload = course.read('week/results/upload.csv').flatMap((row) => {
+  const upload = course.readUpload('week').flatMap((row) => {
     const name = row.find((cell) => NAMES.includes(cell));
     return name ? `${name} ${row.findLast(Boolean)}` : [];
   });

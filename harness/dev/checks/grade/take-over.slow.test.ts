@@ -23,7 +23,7 @@ const edit = (file: string, from: string, to: string) => write(file, read(file).
 const grade = () => course.grade('week-2/assignment.txt');
 const uploaded = () =>
   course
-    .read('week-2/results/upload.csv')
+    .readUpload('week-2')
     .slice(2)
     .map(([, id, , mark]) => `${id}: ${mark}`);
 
