@@ -6,6 +6,7 @@ import { zip } from '../../../apps/grade/sample-files.ts';
 import { findExercise } from '../../../workspace/exercises/catalog.ts';
 import { unwrittenStub } from '../../../workspace/exercises/stub-in-git.ts';
 import { CourseFolder } from './course-folder.ts';
+import { writeFeedback } from './stubs.ts';
 
 vi.mock('../../../workspace/runner/run.ts', () => import('./stubs.ts'));
 vi.mock('../../../workspace/exercises/own-test-files.ts', () => import('./stubs.ts'));
@@ -301,6 +302,18 @@ describe('beside an untouched stub', () => {
     await upload({ ...stub, [`.kata/attempts/001/${attempt}`]: code(100) });
     expect(await grade()).toEqual(settled('Ada 40, Bob 70'));
   });
+});
+
+test('a page still goes back through Canvas if its upload had to be unpacked by hand', async () => {
+  course.write('week/hand-ins/ada_101_901_work.rar', 'Rar!');
+  handIn('Ada/', 100);
+  expect(await grade()).toEqual(settled('Ada 100'));
+  const [, people] = writeFeedback.mock.lastCall as unknown[];
+  expect(people).toContainEqual(
+    expect.objectContaining({
+      returnTo: { platform: 'Canvas', path: 'ada_101_901_feedback.html' },
+    }),
+  );
 });
 
 test("a member's missing score doesn't hold back the rest of their group", async () => {

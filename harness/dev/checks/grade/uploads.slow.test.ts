@@ -89,7 +89,7 @@ describe.each(['Canvas', 'Moodle'] as const)(
       await uploads();
       fill('Ada', { mark: 60 });
       expect((await course.grade(FILE)).said).toContain(
-        'Kept: Ada (101) had 20 in an earlier upload, and would get 60. In 00, the correction (60) is new.',
+        'Changed since an earlier upload: Ada (101) had 20, and gets 60. In 00, the correction (60) is new.',
       );
       expect(await uploads('--overwrite')).toBe('/ Ada 60');
       expect(await uploads('--overwrite', '101')).toBe('Ada 60');
