@@ -17,7 +17,7 @@ import { movesOnBoard } from '../../../web/game/position.ts';
 import { type Html, html } from '../../../web/html.ts';
 import { brokenPanel, savedPanel } from './endings.ts';
 import type { TourHost } from './host.ts';
-import { type BreakableRule, isBroken, rulesOf, unbrokenRules } from './rules.ts';
+import { type BreakableRule, hasBrokenRule, rulesOf, unbrokenRules } from './rules.ts';
 
 /**
  * The part of a view that depends on the phase. game.ts adds the exercise's title, the list of rules and the buttons.
@@ -72,7 +72,7 @@ export function brokenView(
   const par = isAbovePar(rule, count) ? `, and it can be done in ${rule.win.length}` : '';
   const tally = left === 0 ? 'every rule of this exercise' : `${all - left} of the ${all} rules`;
   const isOwnWin = winner === 'player';
-  const tick = rule.recorded ? '' : ` ${explainTick(winner, isBroken(host, rule), TRY_IT)}`;
+  const tick = rule.recorded ? '' : ` ${explainTick(winner, hasBrokenRule(host, rule), TRY_IT)}`;
   return {
     heading: isOwnWin ? 'You broke it!' : 'This run breaks it',
     lead: isOwnWin

@@ -26,10 +26,10 @@ export function rulesOf({ tour }: Pick<TourHost, 'tour'>): readonly BreakableRul
 
 /** The rules whose games haven't been won in this browser yet. */
 export function unbrokenRules(host: TourHost): readonly BreakableRule[] {
-  return rulesOf(host).filter((rule) => !isBroken(host, rule));
+  return rulesOf(host).filter((rule) => !hasBrokenRule(host, rule));
 }
 
-export function isBroken({ id }: TourHost, { slug }: BreakableRule): boolean {
+export function hasBrokenRule({ id }: TourHost, { slug }: BreakableRule): boolean {
   return brokenRules(id).includes(slug);
 }
 
@@ -39,7 +39,7 @@ export function rulesInvitation(host: TourHost): Html {
     (rule) =>
       html`<li>
         <a href="${host.gameAddress(rule.slug)}"
-          >${progressMark(isBroken(host, rule) ? 'done' : 'open')}${rule.flaw}${ICONS.next}</a
+          >${progressMark(hasBrokenRule(host, rule) ? 'done' : 'open')}${rule.flaw}${ICONS.next}</a
         >
       </li>`,
   );
@@ -68,7 +68,7 @@ export function ruleSwitcher(host: TourHost, current: BreakableRule | undefined)
       title="${rule.flaw}"
       aria-current="${String(isCurrent)}"
     >
-      ${progressMark(isBroken(host, rule) ? 'done' : isCurrent ? 'now' : 'open')}
+      ${progressMark(hasBrokenRule(host, rule) ? 'done' : isCurrent ? 'now' : 'open')}
       <span class="rule-title">${rule.title}</span><span class="said">${rule.flaw}</span>
     </button>`;
   });
