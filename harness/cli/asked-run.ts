@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import type { Command } from 'commander';
 import { UserError } from '../base/user-error.js';
 import { askedExercise, impliedExercise } from '../workspace/progress/asked-exercise.ts';
-import { askedFolder } from '../workspace/exercises/attempts-folder.ts';
+import { askedFolder, refuseOtherExercise } from '../workspace/exercises/attempts-folder.ts';
 import { type Exercise, exercises, numberOf, placeNamed } from '../workspace/exercises/catalog.ts';
 import { resolveLevel } from '../workspace/exercises/level-number.ts';
 import { workingDirectory, typedPath } from '../workspace/exercises/typed-path.ts';
@@ -72,6 +72,7 @@ export async function runAsked(
   const from = await askedFolder(typed);
   const source = typed === undefined ? undefined : typedPath(typed, workingDirectory());
   const { chosen, missing = [] } = choose(place?.exercise.id ?? query, from);
+  if (typed !== undefined) for (const each of chosen) refuseOtherExercise(typed, each);
   const id = chosen.length === 1 ? await resolveLevel(chosen[0]!, options.only) : options.only;
   if (id !== undefined && chosen.length === 1) await refuseTakenId(id, chosen[0]!);
   const isUsual = chosen.length === 1 && (id ?? options.seed ?? options.runs) === undefined;

@@ -1,6 +1,10 @@
 import { existsSync } from 'node:fs';
 import { UserError } from '../../base/user-error.js';
-import { attemptIn, attemptsFolder } from '../../workspace/exercises/attempts-folder.ts';
+import {
+  attemptIn,
+  attemptsFolder,
+  refuseOtherExercise,
+} from '../../workspace/exercises/attempts-folder.ts';
 import { type Exercise, numberOf } from '../../workspace/exercises/catalog.ts';
 import { formatPath, workingDirectory } from '../../workspace/exercises/typed-path.ts';
 import { ARCHIVE } from '../grade/hand-ins/archive.ts';
@@ -17,6 +21,7 @@ export async function peopleIn(
   exercise: Exercise,
   name: string | undefined,
 ): Promise<Pick<FoundCheckouts, 'checkouts' | 'leftOut'>> {
+  refuseOtherExercise(typed, exercise, 'npm run diff');
   // A ZIP may have a whole class in it.
   const folder =
     name === undefined && !ARCHIVE.test(typed) ? await folderWith(exercise, typed) : undefined;

@@ -49,7 +49,7 @@ interface SoakOptions {
 /** True if nothing broke. */
 async function soak(query: string | undefined, options: SoakOptions): Promise<boolean> {
   const exercise = askedExercise(query);
-  const from = await askedFolder(options.from);
+  const from = await askedFolder(options.from, exercise);
   const plan = options.idle
     ? idleSoakOf(exercise)
     : longSoakOf(exercise, options.seed ?? randomInt(2 ** 31), options.runs);

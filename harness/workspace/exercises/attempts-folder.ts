@@ -10,13 +10,14 @@ import {
   statSync,
 } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
+import { isSamePath } from '../../base/platform/real-path.js';
 import { UserError } from '../../base/user-error.js';
 import { hasDownloadName } from '../../teaching/attempt/download.ts';
-import { type Exercise, exercises, hasSolutions, locatePath } from './catalog.ts';
+import { type Exercise, exercises, hasSolutions, locatePath, numberOf } from './catalog.ts';
 import { copyAttempts } from './copied-attempts.ts';
 import { downloadedAttempts, isJsonDownload } from './downloaded-attempts.ts';
 import { needSolutions } from './solution.ts';
-import { formatPath, workingDirectory, typedPath } from './typed-path.ts';
+import { formatPath, fromFlag, workingDirectory, typedPath } from './typed-path.ts';
 
 /**
  * The folder that holds somebody's `NN-name/` folders: `from` itself, its `exercises/` if it's a whole checkout,
@@ -33,14 +34,24 @@ export async function attemptsFolder(from: string, workingFolder: string): Promi
     throw new UserError(`There is no ${what} ${resolve(workingFolder, from)}.`, nextCommand());
   }
   const isFolder = statSync(path).isDirectory();
-  for (const candidate of isFolder ? [join(path, 'exercises'), path] : []) {
-    if (!existsSync(candidate)) continue;
-    if (foldersIn(candidate).some((name) => /^\d\d-/.test(name))) return candidate;
-  }
+  const whole = isFolder ? exercisesIn(path) : undefined;
+  if (whole !== undefined) return whole;
   const download = downloadAt(path, isFolder);
   if (download !== undefined) return unpack(download);
   const place = locatePath(path);
-  if (place !== undefined) return place.folder ?? folderFor(path, [[place.exercise, path]]);
+  if (place !== undefined && place.folder === undefined)
+    return folderFor(path, [[place.exercise, path]]);
+  if (place?.folder !== undefined) {
+    // Any other path below an exercise's folder would stand for a file that wasn't named.
+    const own = join(place.folder, place.exercise.id);
+    const attempt = join(own, place.exercise.file);
+    if ([own, attempt].some((each) => isSamePath(each, path))) return place.folder;
+    if (!isFolder && existsSync(attempt))
+      throw new UserError(
+        `${path} isn't an answer. The answer to ${numberOf(place.exercise)} is ${place.exercise.file}.`,
+        `npm test ${numberOf(place.exercise)}${fromFlag(attempt)}`,
+      );
+  }
   if (isFolder) return folderFor(path, looseAttemptsIn(path));
   throw new UserError(
     `${basename(path)} isn't a folder, and isn't named like an exercise's file, such as lamport-clock.ts. If it's an answer, give it that name.`,
@@ -48,9 +59,42 @@ export async function attemptsFolder(from: string, workingFolder: string): Promi
   );
 }
 
-/** The folder of attempts for a command's `--from`, if it has one. @throws as `attemptsFolder` does */
-export async function askedFolder(from: string | undefined): Promise<string | undefined> {
-  return from === undefined ? undefined : attemptsFolder(from, workingDirectory());
+/**
+ * The folder of attempts for a command's `--from`, if it has one.
+ *
+ * @param exercise the one that the command is about
+ * @throws as `attemptsFolder` and `refuseOtherExercise` do
+ */
+export async function askedFolder(
+  from: string | undefined,
+  exercise?: Exercise,
+): Promise<string | undefined> {
+  if (from === undefined) return undefined;
+  if (exercise !== undefined) refuseOtherExercise(from, exercise);
+  return attemptsFolder(from, workingDirectory());
+}
+
+/** The exercise whose file or folder `from` names. Undefined for a checkout or a download, wherever those lie. */
+export function exerciseNamedBy(from: string): Exercise | undefined {
+  const path = typedPath(from, workingDirectory());
+  if (path === undefined) return undefined;
+  const isFolder = statSync(path).isDirectory();
+  if ((isFolder && exercisesIn(path)) || downloadAt(path, isFolder)) return undefined;
+  return locatePath(path)?.exercise;
+}
+
+/**
+ * The folder of attempts around one exercise's file may have other answers too, which nobody has asked for.
+ *
+ * @throws UserError if `from` names the file or the folder of another exercise. It suggests `script` for that one.
+ */
+export function refuseOtherExercise(from: string, exercise: Exercise, script = 'npm test'): void {
+  const named = exerciseNamedBy(from);
+  if (named === undefined || named.id === exercise.id) return;
+  throw new UserError(
+    `${formatPath(from)} has no answer to ${numberOf(exercise)}, only to ${numberOf(named)}.`,
+    `${script} ${numberOf(named)}${fromFlag(from)}`,
+  );
 }
 
 /** An exercise's file in a folder of attempts, or else in this checkout. Outages may be in its `outages/`. */
@@ -59,6 +103,13 @@ export function attemptIn(folder: string | undefined, exercise: Exercise): strin
   if (folder === undefined) return stub;
   const [direct, below] = [join(folder, id, file), join(folder, 'outages', id, file)];
   return !existsSync(direct) && existsSync(dirname(below)) ? below : direct;
+}
+
+/** A folder's `exercises/`, or else the folder itself, if it has exercises' folders in it. */
+function exercisesIn(folder: string): string | undefined {
+  return [join(folder, 'exercises'), folder].find(
+    (each) => existsSync(each) && foldersIn(each).some((name) => /^\d\d-/.test(name)),
+  );
 }
 
 /** The path itself if it's a ZIP or a `my-kata.json`, or such a file that's alone in this folder. */

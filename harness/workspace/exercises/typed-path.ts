@@ -14,7 +14,13 @@ export function workingDirectory(): string {
 
 /** What follows `--from` on the command line. It has a say in which exercise is meant, whatever the command. */
 export function fromAsTyped(): string | undefined {
-  const [, from] = /^--from[\n=](.*)/m.exec(invocation().argv.join('\n')) ?? [];
+  // If there are several, the last one counts, as it does for the command's options.
+  const [, from] =
+    [
+      ...invocation()
+        .argv.join('\n')
+        .matchAll(/^--from[\n=](.*)/gm),
+    ].at(-1) ?? [];
   return from ?? environment()['npm_config_from'];
 }
 

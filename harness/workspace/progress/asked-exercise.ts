@@ -1,6 +1,7 @@
-import { type Exercise, exerciseAround, findExercise, locatePath } from '../exercises/catalog.ts';
+import { type Exercise, exerciseAround, findExercise } from '../exercises/catalog.ts';
+import { exerciseNamedBy } from '../exercises/attempts-folder.ts';
 import { currentExercise, triedLast } from './progress.ts';
-import { fromAsTyped, workingDirectory, typedPath } from '../exercises/typed-path.ts';
+import { fromAsTyped, workingDirectory } from '../exercises/typed-path.ts';
 import { course } from '../exercises/course.ts';
 
 /**
@@ -24,9 +25,7 @@ export function askedAttempt(query: string | undefined): Exercise {
 /** The exercise that `--from` leads into, or else the one whose folder you're in. */
 export function impliedExercise(): Exercise | undefined {
   const from = fromAsTyped();
-  const path = from === undefined ? undefined : typedPath(from, workingDirectory());
   return (
-    (path === undefined ? undefined : locatePath(path)?.exercise) ??
-    exerciseAround(workingDirectory())
+    (from === undefined ? undefined : exerciseNamedBy(from)) ?? exerciseAround(workingDirectory())
   );
 }

@@ -1,10 +1,12 @@
 import { hash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import * as v from 'valibot';
+import { writtenSteps } from '../../teaching/attempt/steps.ts';
 import { withoutMarks } from '../../teaching/attempt/stub-marks.ts';
+import { blankOf } from '../exercises/blank.ts';
 import { type Exercise } from '../exercises/catalog.ts';
 import { solutionOf } from '../exercises/solution.ts';
-import { stubInGit } from '../exercises/stub-in-git.ts';
+import { stubInGit, unwrittenStub } from '../exercises/stub-in-git.ts';
 import { committedVersionsOf } from '../exercises/earlier-versions.ts';
 import { remember, rememberedJson } from '../system/state-dir.ts';
 import { tryToGet } from '../system/try-to-get.ts';
@@ -34,6 +36,16 @@ export function whoseCode({
   if (isOneOf(() => earlierSolutions(exercise))) return 'our solution';
   const isTaken = tryToGet(() => taken().includes(digestOf(readFileSync(path, 'utf8'))));
   return isTaken ? 'code from elsewhere' : 'your code';
+}
+
+/** Whether code is an exercise's blank class, or its stub as this or an earlier release has it. */
+export function isUntouched(exercise: Exercise, code: string): boolean {
+  // Attempts get committed, too, but those have a step that's written.
+  const earlier = committedVersionsOf(exercise.stub).filter(
+    (text) => !writtenSteps(text, exercise.steps).some(Boolean),
+  );
+  const beginnings = [blankOf(exercise), tryToGet(() => unwrittenStub(exercise)), ...earlier];
+  return beginnings.some((text) => text !== undefined && unix(text).trim() === unix(code).trim());
 }
 
 /** Remembers code that `restore --from` puts in place, so that a later copy of it isn't taken for the user's own work. */

@@ -67,6 +67,41 @@ test.each([file, 'first try.ts'])("--from takes old/%s in an exercise's folder",
   expect(readFileSync(join(folder, id, file), 'utf8')).toBe(wrong);
 });
 
+test("--from takes the file in a folder below an exercise's, and not the one above", async () => {
+  save(join(theirs, id, 'before', file), wrong);
+  const folder = await attemptsFolder(join(theirs, id, 'before'), standing);
+  expect(readFileSync(join(folder, id, file), 'utf8')).toBe(wrong);
+});
+
+test.each(['lamport-clock.test.ts', 'lamport-clock.ts.bak', 'checks/letters.ts'])(
+  "--from doesn't take %s for the answer beside it",
+  async (name) => {
+    save(join(theirs, id, name), wrong);
+    await expect(attemptsFolder(join(theirs, id, name), standing)).rejects.toThrow(
+      "isn't an answer",
+    );
+  },
+);
+
+test.each([
+  ['test', '06'],
+  ['test', 'all'],
+  ['trace', '06'],
+  ['hint', '06'],
+  ['diff', '06'],
+  ['soak', '06'],
+  ['lab', '02'],
+  ['live', '06'],
+  ['etcd'],
+])("%s %s doesn't use other answers than the one that --from names", async (...args) => {
+  const from = join('solutions', id, file);
+  const { exitCode, stderr } = await command([...args, '--from', from]);
+  expect([exitCode, stderr]).toEqual([
+    2,
+    expect.stringMatching(/has no answer to \d\d, only\sto\s01/),
+  ]);
+});
+
 test("a path to somebody's file tests that file, and the next commands name it, also with --plain", async () => {
   const args = ['test', 'Zoë\\lamport-clock (1).ts', 'clock-condition', '--plain'];
   const { stdout } = await command(args, { standing });

@@ -9,8 +9,10 @@ import {
   rmSync,
   writeSync,
 } from 'node:fs';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { afterAll, afterEach, describe, expect, test } from 'vitest';
+import { save } from '../../../workspace/system/save.ts';
+import { makeTemporaryFolder } from '../../../workspace/system/temporary-folder.ts';
 import { outsideOfVitest } from '../command.ts';
 import { copyCheckout } from '../copied-checkout.ts';
 
@@ -318,3 +320,35 @@ function bringBack(said: string) {
   const [, typed = ''] = /npm run (restore .*)/.exec(said) ?? [];
   return checkout.told(...typed.split(' '));
 }
+
+describe('restore --from', () => {
+  const quorum = 'exercises/00-majority-quorum/majority-quorum.ts';
+  const riak = 'exercises/outages/riak/riak.ts';
+
+  /** Another checkout with these files. */
+  function elsewhere(files: Readonly<Record<string, string>>): string {
+    const folder = makeTemporaryFolder();
+    for (const [path, text] of Object.entries(files)) save(join(folder, path), text);
+    return folder;
+  }
+
+  test.each([stub, dirname(stub)])("doesn't replace 00 if it names %s", async (path) => {
+    const ada = elsewhere({ [quorum]: '// Ada\n', [stub]: '// Ada\n' });
+    write(quorum, mine);
+    const { said } = await checkout.told('restore', '00', '--from', join(ada, path));
+    expect(said).toMatch(/has no answer to 00, only to 01\. Next: npm run restore 01 -- --from /);
+    expect([checkout.read(quorum), checkout.read(stub)]).toEqual([mine, pristine]);
+  });
+
+  test('without an exercise takes all answers, but no stub', async () => {
+    const laptop = elsewhere({ [quorum]: '// 00\n', [stub]: pristine, [riak]: '// riak\n' });
+    write(stub, mine);
+    const { said } = await checkout.told('restore', '--from', laptop);
+    expect(said).toContain('00-majority-quorum, riak have that code now.');
+    expect([quorum, stub, riak].map((path) => checkout.read(path))).toEqual([
+      '// 00\n',
+      mine,
+      '// riak\n',
+    ]);
+  });
+});
