@@ -1,5 +1,6 @@
 // Checks code that comes into the editor from outside, in a shared link or in an opened file. `fromLink` and `fromFile`
-// return the code if it fits an exercise of this page, and otherwise a `Refusal`.
+// return the code if it's meant for an exercise of this page, and otherwise a `Refusal`. Broken code comes in like any
+// other, because that's what people send when they ask for help.
 import { flawOfFormat } from '../../../../teaching/attempt/flaws.ts';
 import { type Link, decodeLink } from '../../link.ts';
 import { savedText } from '../../../../teaching/attempt/saved-text.ts';
@@ -38,7 +39,6 @@ export async function fromLink(
   if (link === 'other version' || !exercise.id.startsWith(name)) return refuse(OTHER_LINK);
   const { code: sent = exercise.stub, tests = exercise.version } = link;
   const code = sent.replaceAll(/\r\n?/g, '\n');
-  if (missingIn(code, exercise) !== undefined) return refuse(OTHER_LINK);
   if (tests === exercise.version) return { kind: 'accepted', code, link, sentence: '' };
   const replay = link.replay && { ...link.replay, isOfOtherTests: true };
   return { kind: 'accepted', code, link: { ...link, replay }, sentence: CHANGED };
@@ -57,11 +57,14 @@ export async function redirectLink(
   const link = await decodeLink(part);
   if (typeof link === 'string' || open.outage) return undefined;
   const { code, tests } = link;
-  const fits = (exercise: PageExercise) =>
-    code !== undefined && !exercise.outage && missingIn(code, exercise) === undefined;
   const candidates = [open, ...all.filter(({ id }) => id.startsWith(open.id.slice(0, 2))), ...all];
   const owner =
-    candidates.find(({ version }) => version === tests) ?? candidates.find(fits) ?? open;
+    candidates.find(({ version }) => version === tests) ??
+    findOwner(
+      code ?? open.stub,
+      open,
+      candidates.filter(({ outage }) => !outage),
+    );
   return owner === open ? undefined : `#${owner.id}=${part}`;
 }
 
@@ -79,12 +82,13 @@ export async function fromFile(
       `${file.name} has more than ${formatBytes(LIMITS.attemptBytes)}, which is too long for an answer. Your code here is unchanged.`,
     );
   const code = savedText(new Uint8Array(await file.arrayBuffer()));
-  const flaw = flawOfFormat(code, file.name);
+  // An empty editor can be downloaded too.
+  const flaw = code.trim() === '' ? undefined : flawOfFormat(code, file.name);
   if (flaw !== undefined) return refuse(`${flaw.sentence} ${flaw.remedy}`);
-  const missing = missingIn(code, exercise);
-  if (missing === undefined) return { kind: 'accepted', exercise, code };
+  const owner = findOwner(code, exercise, all);
+  if (owner === exercise) return { kind: 'accepted', exercise, code };
   return refuse(
-    `${file.name} has no ${missing}, so it's from another version of the kata. Your code here is unchanged.`,
+    `${file.name} has the code of another exercise, "${owner.title}", so it hasn't replaced your code for "${exercise.title}". Rename it to ${owner.file}, and open it again.`,
   );
 }
 
@@ -92,9 +96,39 @@ function refuse(sentence: string): Refusal {
   return { kind: 'refused', sentence };
 }
 
-/** A name that the tests need, and the code doesn't have. */
-function missingIn(code: string, { tests: { names } }: PageExercise): string | undefined {
-  return names.find((each) => !new RegExp(`\\b${each}\\b`).test(code));
+/**
+ * The exercise that some code was written for. That's the `named` one, unless the code lacks a name that its tests
+ * need, and is clearly more like another. A missing name alone may just be a typo. Code with all the names always
+ * stays, because people begin a project with a copy of their earlier answer.
+ */
+function findOwner(code: string, named: PageExercise, all: readonly PageExercise[]): PageExercise {
+  const declared = new Set(code.match(/(?<=\b(?:class|function|const|let)\s)\w+/g));
+  const lines = linesIn(code);
+  const compare = (exercise: PageExercise) => {
+    const { names } = exercise.tests;
+    const found = names.filter((name) => declared.has(name)).length;
+    const { stub, carried = '' } = exercise;
+    const kept = linesIn(`${stub}\n${carried}`).intersection(lines).size;
+    // A later exercise's stub may contain an earlier one's answer, so the lines that the code lacks count against it.
+    const byLines = Math.max(0, kept - linesIn(stub).difference(lines).size);
+    const hasAllNames = found === names.length;
+    return {
+      exercise,
+      hasAllNames,
+      isAlike: hasAllNames || byLines > 0,
+      likeness: found + byLines,
+    };
+  };
+  const own = compare(named);
+  if (own.hasAllNames) return named;
+  const rivals = all.map(compare).filter((it) => it.isAlike && it.likeness > own.likeness);
+  return rivals.toSorted((a, b) => b.likeness - a.likeness)[0]?.exercise ?? named;
+}
+
+/** The different lines of some code, without their spaces, and without those that only have brackets. */
+function linesIn(code: string): ReadonlySet<string> {
+  const lines = code.split('\n').map((line) => line.replaceAll(/\s/g, ''));
+  return new Set(lines.filter((line) => /\w/.test(line)));
 }
 
 const CUT_OFF =
