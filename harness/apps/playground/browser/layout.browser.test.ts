@@ -65,6 +65,15 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
     expect(y + height).toBeLessThan(844);
   });
 
+  test('on a telephone, the buttons around broken code are large enough, and nothing covers them', async () => {
+    await tab.page.setViewportSize({ width: 390, height: 844 });
+    await tab.followLink('00', { code: '(' });
+    await tab.shows('#how.trouble');
+    const { y, height } = await boxOf('#suspect button');
+    expect(y + height).toBeLessThanOrEqual((await boxOf('#how')).y);
+    expect((await boxOf('#viewing [value=take]')).height).toBeGreaterThanOrEqual(40);
+  });
+
   test.each([
     ['every exercise, on a low laptop', 1366, 650],
     ['00, on a phone', 390, 664],
