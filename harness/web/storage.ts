@@ -88,12 +88,13 @@ export class PrefixedStorage {
     this.set(name, JSON.stringify(value ?? null));
   }
 
-  /** Calls `changed` when another tab saves something else under a name. */
+  /** Calls `changed` when another tab saves something else under a name, here or in the inherited store. */
   onOtherTab(changed: (name: string) => void): void {
     window.addEventListener('storage', ({ key }) => {
       const name = this.#nameIn(key);
       if (name !== undefined) changed(name);
     });
+    this.inherited?.onOtherTab(changed);
   }
 
   #nameIn(key: string | null): string | undefined {

@@ -250,11 +250,23 @@ describe('the tabs', () => {
 });
 
 describe('the opening question', () => {
-  test("a choice keeps the user's own code as a version, but not another choice", () => {
-    const choice: PageEvent = { kind: 'answered in code', answer: 'n' };
-    const other = stub.replace("todo('1', 'tick')", 'n / 2');
-    expect(after(quorum, edited(other), choice).kinds).toEqual(['edit']);
-    expect(after(quorum, edited('mine'), choice).kinds).toEqual(['take answer']);
+  test.each([
+    ['n / 2', 'edit'],
+    ['mine', 'take answer'],
+  ])('a choice in the place of %s has the effect "%s"', (value, kind) => {
+    const code = (returned: string) => `function majority(n) { return ${returned}; } // Mine`;
+    const { effects } = after(quorum, edited(code(value)), {
+      kind: 'answered in code',
+      answer: 'n',
+    });
+    expect(effects).toEqual([{ kind, text: code('n') }]);
+  });
+
+  test('a choice says so if the code has no place for it', () => {
+    const { effects } = after(quorum, edited('mine'), { kind: 'answered in code', answer: 'n' });
+    expect(effects).toEqual([
+      { kind: 'note', sentence: expect.stringContaining('no function majority') },
+    ]);
   });
 });
 
@@ -389,10 +401,9 @@ describe('a link', () => {
     ).toMatchObject([{ job: { chosen: undefined } }]);
   });
 
-  test('to an outage is refused if its code does not run, unless the user has changed that code', () => {
-    const stuck = reported({ kind: 'stuck', id: 'private' });
-    expect(after(outage, arrived, stuck).effects).toEqual([{ kind: 'refuse link' }]);
-    expect(after(outage, arrived, edited('new'), stuck).kinds).not.toContain('refuse link');
+  test('to an outage keeps code that does not run, and says what is wrong with it', () => {
+    const { state } = after(outage, arrived, reported({ kind: 'stuck', id: 'private' }));
+    expect(headlineOf(state)[0]).toContain('We stopped');
   });
 });
 

@@ -9,7 +9,6 @@ import {
   initialState,
   isAllGreen,
   isBroken,
-  isStub,
   numberedText,
   outcomesInOrder,
   paneOf,
@@ -24,6 +23,7 @@ import {
 } from './state.ts';
 import type { PageJob, ThreadMessage } from '../worker.ts';
 import type { Score } from '../site/points.ts';
+import { writeAnswer } from './answer-line.ts';
 import { stepAt, stepPlaces } from './step-places.ts';
 import { writtenSteps } from './scans.ts';
 import { ignoresStub } from './without-steps.ts';
@@ -39,7 +39,7 @@ export type PageEvent =
       readonly text: string;
       readonly viewing?: Viewing | undefined;
     }
-  /** The editor's text has changed, by typing or by the effect `edit`. */
+  /** The editor's text has changed, by typing or by the effects `edit` and `follow`. */
   | { readonly kind: 'edited'; readonly text: string }
   /** Another text has been stored: a given answer, or another tab's. */
   | { readonly kind: 'stored'; readonly text: string }
@@ -68,8 +68,8 @@ export type Effect =
   /** Draws what depends only on the exercise. */
   | { readonly kind: 'show exercise' }
   | { readonly kind: 'open editor' }
-  /** Puts a text into the editor. If that changes it, `edited` follows at once. */
-  | { readonly kind: 'edit'; readonly text: string }
+  /** Puts a text into the editor, as if it were typed, or because it has been stored. If that changes it, `edited` follows at once. */
+  | { readonly kind: 'edit' | 'follow'; readonly text: string }
   | { readonly kind: 'go to step'; readonly step: string }
   | { readonly kind: 'save'; readonly text: string; readonly before: string }
   /** Makes a given answer the visitor's code, once their own is kept as a version. `stored` follows. */
@@ -82,9 +82,7 @@ export type Effect =
   /** Starts the timers for `tests due` and `typing ended` anew. */
   | { readonly kind: 'debounce'; readonly testMs: number; readonly calmMs: number }
   | { readonly kind: 'keep score'; readonly score: Score }
-  | { readonly kind: 'tell room'; readonly attempt: object }
-  /** Opens the exercise again, with the visitor's own code. */
-  | { readonly kind: 'refuse link' };
+  | { readonly kind: 'tell room'; readonly attempt: object };
 
 /** The next state, and then the effects in their order. */
 export type Update = readonly [State, ...Effect[]];
@@ -111,7 +109,7 @@ export function updateState(state: State, event: PageEvent): Update {
       if (state.viewing) return [state];
       return [
         { ...state, text: event.text, greenBefore: {} },
-        { kind: 'edit', text: event.text },
+        { kind: 'follow', text: event.text },
       ];
     case 'link arrived':
       return judge({
@@ -216,13 +214,13 @@ function edit(state: State, text: string): Update {
 
 /**
  * Writes a clicked answer to the warm-up question into the first step, for devices without a keyboard. The text before
- * only becomes a version if the user wrote it.
+ * only becomes a version if the answer replaces something that the user wrote.
  */
 function answerInCode(state: State, answer: string): Update {
-  const written = (each: string) => state.exercise.stub.replace(/\btodo\('1'[^)]*\)/, () => each);
   const { answers = [] } = questionOf(state) ?? {};
-  const isOwn = !isStub(state) && answers.every((each) => written(each) !== state.text);
-  return [state, { kind: isOwn ? 'take answer' : 'edit', text: written(answer) }];
+  const answered = writeAnswer(state.text, ASKED.name, answer, answers);
+  if (answered === undefined) return [state, { kind: 'note', sentence: NO_FUNCTION }];
+  return [state, { kind: answered.replacesOwn ? 'take answer' : 'edit', text: answered.text }];
 }
 
 /** The next step that's left after the one at a line, or else the first that's left. */
@@ -245,7 +243,7 @@ function judge(state: State): Update {
     first: arrived?.guarantee ?? shownOutcome(state)?.id,
     replay: arrived?.replay,
     chosen: arrived?.route,
-    ask: isAsked ? { name: 'majority', with: 4 } : undefined,
+    ask: isAsked ? ASKED : undefined,
   };
   const timeoutMs = exercise.outage ? OUTAGE_TIMEOUT_MS : TIMEOUT_MS;
   return [
@@ -261,9 +259,6 @@ export function hasWrittenStep({ steps }: PageExercise, text: string): boolean {
 
 /** Handles a report of the worker. `word` is the word before the cursor, which may be half typed. */
 function receive(state: State, report: ThreadMessage, word: string): Update {
-  const { exercise, arrived } = state;
-  if (arrived !== undefined && exercise.outage !== undefined && failsToRun(report))
-    return [state, { kind: 'refuse link' }];
   const show = state.isTyping ? [] : [SHOW];
   if (isUndefinedIn(report, word)) {
     const trouble = { sentence: `There's no ${word} yet.`, word, isHalfTyped: true };
@@ -274,12 +269,6 @@ function receive(state: State, report: ThreadMessage, word: string): Update {
   const isNews = report.kind === 'judged' || paneOf(next) === 'trouble';
   if (isNews) effects.push(tellRoom(next));
   return [next, ...effects, ...show];
-}
-
-function failsToRun(report: ThreadMessage): boolean {
-  if (report.kind === 'judged')
-    return report.outcome.verdict === 'error' || report.outcome.verdict === 'not decided';
-  return report.kind === 'stuck' || report.kind === 'unreadable';
 }
 
 function isUndefinedIn(report: ThreadMessage, word: string): boolean {
@@ -378,6 +367,9 @@ const NO_NOTE: Effect = { kind: 'note', sentence: '' };
 const NO_SCORE: Effect = { kind: 'keep score', score: { points: 0, isGreen: false } };
 /** The effects that credit the visitor with the code in the editor. */
 const FOR_OWN_CODE: ReadonlySet<Effect['kind']> = new Set(['keep score', 'tell room']);
+/** The call whose result answers the warm-up question. */
+const ASKED = { name: 'majority', with: 4 };
+const NO_FUNCTION = `Your code has no function ${ASKED.name} to put that answer into. Write one, or choose "Start over" under "More".`;
 const NO_STEP = "There's no todo left.";
 /** After the last key: when to run the tests, and when to say something. In an outage, people change only a word. */
 const [PAUSE_MS, CALM_MS, OUTAGE_CALM_MS] = [100, 300, 200];

@@ -13,7 +13,7 @@ export interface VersionActions {
 
 export async function showVersions(exercise: PageExercise, actions: VersionActions): Promise<void> {
   const dialog = element<HTMLDialogElement>('versions');
-  const listed = await drafts.versions.list(exercise.id);
+  const listed = await drafts.listVersions(exercise);
   const versions = listed?.toReversed() ?? [];
   const present = drafts.textOf(exercise);
   fill(
@@ -35,6 +35,9 @@ export async function showVersions(exercise: PageExercise, actions: VersionActio
     if (!confirm(`Delete this version for good?\n${describeVersion(version)}`)) return;
     await drafts.versions.delete(exercise.id, version);
     await showVersions(exercise, actions);
+    // The button that had the focus may have gone with its row. The next version takes that place, or else "Close".
+    const rows = [...dialog.querySelectorAll('li')];
+    (rows[Number(value)] ?? rows.at(-1) ?? dialog).querySelector('button')?.focus();
   };
   if (!dialog.open) dialog.showModal();
 }

@@ -122,6 +122,12 @@ describe('a download', () => {
     ]);
   });
 
+  test('brings back an editor that was emptied', async () => {
+    const drafts = await beginGreen();
+    await drafts.type(clock, '', 'green');
+    expect((await openElsewhere(await download(drafts))).textOf(clock)).toBe('');
+  });
+
   test('of a whole clone replaces no work with a stub', async () => {
     const drafts = await openElsewhere(await zip({ [ANSWER]: clock.stub }), {
       [`kata:${clock.id}`]: 'mine',

@@ -29,9 +29,9 @@ export async function takeBackup(
   const all: BackedUpExercise[] = [];
   let lacksVersions = false;
   for (const id of ids) {
-    const listed = await drafts.versions.list(id);
-    lacksVersions ||= listed === undefined;
     const exercise = known.find((each) => each.id === id);
+    const listed = await (exercise ? drafts.listVersions(exercise) : drafts.versions.list(id));
+    lacksVersions ||= listed === undefined;
     const text = store.get(id);
     // A page may lack an exercise. It can't tell that exercise's stub from an answer, so its code goes along as a version.
     const isAnswer = exercise !== undefined && text !== undefined && isOwnWork(exercise, text);

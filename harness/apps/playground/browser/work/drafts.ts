@@ -4,7 +4,13 @@ import { digestText } from '../../../../engine/text/digest.ts';
 import { kataStore, type PrefixedStorage } from '../../../../web/storage.ts';
 import type { PageExercise } from '../exercise.ts';
 import { keepScore, type Score, scoreOf } from '../site/points.ts';
-import { openVersionDatabase, ORIGINS, type VersionDatabase, VersionHistory } from './versions.ts';
+import {
+  type CodeVersion,
+  openVersionDatabase,
+  ORIGINS,
+  type VersionDatabase,
+  VersionHistory,
+} from './versions.ts';
 
 export type DraftExercise = Pick<PageExercise, 'id' | 'stub' | 'blank'>;
 
@@ -13,11 +19,21 @@ export function isOwnWork({ stub, blank }: DraftExercise, text: string): boolean
   return text !== stub && text !== blank;
 }
 
+/** One text has taken the place of another as the visitor's code. */
+export interface Replacement {
+  readonly before: string;
+  readonly text: string;
+}
+
 export class Drafts {
   readonly store: PrefixedStorage;
   readonly versions: VersionHistory;
   /** For each exercise, the saved text that this tab's typing continues. Any other saved text is from another tab. */
   readonly #bases = new Map<string, string>();
+  /** For each exercise, what this tab has replaced last, until the editor asks for it. */
+  readonly #replacements = new Map<string, Replacement>();
+  /** The exercises whose code has been replaced since their last score. That code may be a version without points. */
+  readonly #unscored = new Set<string>();
 
   constructor(store: PrefixedStorage, database: VersionDatabase = openVersionDatabase()) {
     this.store = store;
@@ -26,6 +42,12 @@ export class Drafts {
 
   textOf({ id, stub }: DraftExercise): string {
     return this.store.get(id) ?? stub;
+  }
+
+  /** An exercise's versions, without the stub that "Start over" may have saved in a tab of an earlier release. */
+  async listVersions(exercise: DraftExercise): Promise<readonly CodeVersion[] | undefined> {
+    const versions = await this.versions.list(exercise.id);
+    return versions?.filter(({ text }) => isOwnWork(exercise, text));
   }
 
   /**
@@ -65,19 +87,37 @@ export class Drafts {
       if (!(await this.#keep(exercise, atRisk, origin))) return false;
       kept.add(atRisk);
     }
-    if (this.store.trySave(id, text) || text === this.textOf(exercise)) return true;
-    if (isOwnWork(exercise, this.textOf(exercise))) return false;
-    // There's nothing to lose here, so somebody whose browser saves nothing can still open their download.
-    this.store.hold(id, text);
+    const before = this.textOf(exercise);
+    if (!this.store.trySave(id, text) && text !== before) {
+      if (isOwnWork(exercise, before)) return false;
+      // There's nothing to lose here, so somebody whose browser saves nothing can still open their download.
+      this.store.hold(id, text);
+    }
+    this.#replacements.set(id, { before, text });
+    this.#unscored.add(id);
     return true;
   }
 
-  /** Stores what the tests say about a text. The first green one becomes a version, so that a tick can be restored. */
+  /** What this tab has replaced since the last call. Any other change to the stored code, except typing, is another tab's. */
+  takeReplacement({ id }: DraftExercise): Replacement | undefined {
+    const replacement = this.#replacements.get(id);
+    this.#replacements.delete(id);
+    return replacement;
+  }
+
+  /**
+   * Stores what the tests say about a text, also in the version that it came from. The first green one becomes a
+   * version, so that a tick can be restored.
+   */
   async recordScore(exercise: DraftExercise, text: string, score: Score): Promise<void> {
-    keepScore(exercise.id, { ...score, digest: digestText(text) }, this.store);
-    if (!score.isGreen) return;
-    const versions = await this.versions.list(exercise.id);
-    if (versions?.every(({ points }) => points !== score.points))
+    const { id } = exercise;
+    keepScore(id, { ...score, digest: digestText(text) }, this.store);
+    // Each key leads to a score, and reading the versions every time would slow the typing.
+    if (!this.#unscored.delete(id) && !score.isGreen) return;
+    const versions = await this.versions.list(id);
+    const same = versions?.find((version) => version.text === text);
+    const isFirstGreen = score.isGreen && versions?.every(({ points }) => points !== score.points);
+    if (isFirstGreen || (same && same.points !== score.points))
       await this.#keep(exercise, text, ORIGINS.green, score.points);
   }
 

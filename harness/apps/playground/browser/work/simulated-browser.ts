@@ -2,17 +2,17 @@
 import { vi } from 'vitest';
 import { openCourseStore } from '../../../../web/storage.ts';
 import { Drafts } from './drafts.ts';
-import type { CodeVersion, VersionDatabase } from './versions.ts';
+import type { CodeVersion, StoredHistory, VersionDatabase } from './versions.ts';
 
 export class SimulatedBrowser {
   /** Which of the two storages refuses to save anything. */
   readonly full = new Set<'drafts' | 'versions'>();
-  readonly #lists = new Map<string, readonly CodeVersion[]>();
+  readonly #histories = new Map<string, StoredHistory>();
   readonly #database: VersionDatabase = {
-    read: async (key) => this.#lists.get(key),
+    read: async (key) => this.#histories.get(key) ?? {},
     change: async (key, change) => {
       if (this.full.has('versions')) throw new Error('The quota is exceeded.');
-      this.#lists.set(key, change(this.#lists.get(key)));
+      this.#histories.set(key, change(this.#histories.get(key) ?? {}));
     },
   };
 
@@ -31,7 +31,7 @@ export class SimulatedBrowser {
 
   /** Writes a list of versions as a tab of version 0.16.0 does. */
   storeList(key: string, versions: readonly CodeVersion[]): void {
-    this.#lists.set(key, versions);
+    this.#histories.set(key, { ...this.#histories.get(key), versions });
   }
 
   openTab(): Drafts {

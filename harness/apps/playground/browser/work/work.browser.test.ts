@@ -67,7 +67,7 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
       expect(undone).toEqual([own, readFileSync(clock.stub, 'utf8'), own]);
     });
 
-    test('two tabs with the same exercise show the same text', async () => {
+    test('two tabs with the same exercise show the same text, and neither can undo what the other wrote', async () => {
       const other = await openTab({ newPage: () => tab.page.context().newPage() }, tab.file);
       await tab.open('00');
       await other.open('00');
@@ -77,7 +77,20 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
       await other.page.keyboard.press('ArrowLeft');
       await other.write(' + 1');
       await tab.fails('majority(1) is 3.');
+      await tab.locator('.cm-content').press('ControlOrMeta+z');
+      expect(await tab.readStored(quorum.id)).toContain('return 2 + 1;');
       await other.page.close();
+    });
+
+    test('what a tab of 0.15.0 saves is a version until it is deleted, and the focus stays in the list', async () => {
+      await tab.open('01', '// New');
+      await tab.page.evaluate(`localStorage['kata:${clock.id}'] = '// Old'`);
+      await tab.page.evaluate(`localStorage['kata:${clock.id}:copies'] = '["// Older"]'`);
+      tab.page.once('dialog', (dialog) => void dialog.accept());
+      await tab.fromVersions('Delete', 1);
+      await tab.shows('#versions li:only-child :focus', 'Look');
+      await tab.page.keyboard.press('Enter');
+      await tab.shows('.cm-line', /Old$/);
     });
   });
 
@@ -163,6 +176,15 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
       await tab.button('Back to my code').click();
       await tab.shows('.cm-line', "todo('1'");
       expect(await tab.storedNames()).toEqual([]);
+    });
+
+    test("a link's code that lacks an export shows its failure, and its version gets its points", async () => {
+      await tab.followLink('01', { code: solutionOf(clock).replaceAll('compare', 'comapre') });
+      await tab.says(/doesn't export compare/);
+      await tab.button('Make it mine').click();
+      await tab.waitForScore(clock.id);
+      await tab.fromMenu('Versions');
+      expect(await tab.locator('#versions li').innerText()).toMatch(/From a link.* of 100 points/s);
     });
 
     test('a link whose number now means another exercise opens the one that its code is for', async () => {

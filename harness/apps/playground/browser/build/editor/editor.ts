@@ -1,26 +1,22 @@
 // The code editor of the stage Build. It wraps CodeMirror, so that workbench.ts only deals with texts, lines and steps.
-import {
-  defaultKeymap,
-  history,
-  historyKeymap,
-  indentWithTab,
-  isolateHistory,
-} from '@codemirror/commands';
+import { defaultKeymap, historyKeymap, indentWithTab } from '@codemirror/commands';
 import { typescriptLanguage } from '@codemirror/lang-javascript';
 import { bracketMatching, indentOnInput, syntaxHighlighting } from '@codemirror/language';
 import { openSearchPanel, search, searchKeymap } from '@codemirror/search';
-import { Annotation, EditorState, type Extension, Prec } from '@codemirror/state';
+import { type Extension, Prec } from '@codemirror/state';
 import { drawSelection, EditorView, gutters, keymap, lineNumbers } from '@codemirror/view';
 import { classHighlighter } from '@lezer/highlight';
 import type { CompilerError } from '../../../../../teaching/attempt/type-errors.ts';
 import type { RecordedCall } from '../../../../../engine/counterexample/code-listing/recording.ts';
 import { element } from '../../../../../web/dom.ts';
+import { drafts } from '../../work/drafts.ts';
 import type { SolvedExercise, StepComparison } from '../task/comparison.ts';
 import { completion, isInMember } from './completion.ts';
 import { descriptions } from './descriptions.ts';
 import { scrollToLines, scrollToTop, updateSteadily } from './editor-scroll.ts';
 import { findCallLines, litLines, setLitCalls } from './lit-lines.ts';
 import { drawMarkedFunctions, markedFunctions, setMarkedFunctions } from './marked-step.ts';
+import { isOpening, ShownText } from './shown-text.ts';
 import { setComparedStep, solutionLines } from './solution-lines.ts';
 import type { Types } from './types.ts';
 import { underlines } from './underlines.ts';
@@ -51,15 +47,6 @@ const marks: Extension = [
   ),
 ];
 
-interface EditedFile {
-  /** The exercise's id. */
-  readonly id: string;
-  readonly file: string;
-}
-
-/** Marks a change that the listener has asked for, and needn't hear about. */
-const isOpening = Annotation.define<true>();
-
 /** The editor, with one file at a time in it. */
 export class Editor {
   readonly #view = new EditorView({
@@ -69,8 +56,9 @@ export class Editor {
   });
   readonly #listener: EditorListener;
   readonly #typeSupport: Extension;
-  /** The exercise whose code was edited last, and that code's state while a read-only text is shown in its place. */
-  #editable: { readonly id: string; readonly hidden?: EditorState } | undefined;
+  readonly text = new ShownText(this.#view, drafts, (file, isReadOnly) =>
+    this.#prepare(file, isReadOnly),
+  );
 
   /** @param types The language service, if the page has one */
   constructor(listener: EditorListener, types: Types | undefined) {
@@ -102,27 +90,8 @@ export class Editor {
     return doc.lineAt(selection.main.head).number;
   }
 
-  /**
-   * Shows a text for editing. If it's for the exercise that was edited last, Undo leads back to the text before.
-   *
-   * @returns whether that's so
-   */
-  open({ id, file }: EditedFile, text: string): boolean {
-    const last = this.#editable;
-    this.#editable = { id };
-    if (last?.id !== id) this.#begin(file, text, []);
-    else if (last.hidden) this.#view.setState(last.hidden);
-    this.replace(text, [isOpening.of(true)]);
-    return last?.id === id;
-  }
-
-  /** Shows a text that can't be changed. */
-  openReadOnly({ file }: EditedFile, text: string): void {
-    this.#editable &&= { hidden: this.#view.state, ...this.#editable };
-    this.#begin(file, text, [EditorState.readOnly.of(true), EditorView.editable.of(false)]);
-  }
-
-  #begin(file: string, text: string, access: Extension): void {
+  /** Scrolls to the top for another file, and returns that file's extensions. */
+  #prepare(file: string, isReadOnly: boolean): Extension {
     const run = (): boolean => {
       this.#listener.asked();
       return true;
@@ -134,55 +103,31 @@ export class Editor {
       { key: 'Escape', run: leaveWithTab },
     ];
     scrollToTop(this.#view);
-    this.#view.setState(
-      EditorState.create({
-        doc: text,
-        extensions: [
-          Prec.highest(keymap.of(keys)),
-          keymap.of([indentWithTab, ...searchKeymap, ...historyKeymap, ...defaultKeymap]),
-          access,
-          history(),
-          search({ top: true }),
-          this.#typeSupport,
-          typescriptLanguage,
-          syntaxHighlighting(classHighlighter),
-          lineNumbers(),
-          gutters({ fixed: false }),
-          drawSelection(),
-          marks,
-          indentOnInput(),
-          bracketMatching(),
-          EditorView.contentAttributes.of({
-            'aria-label': file,
-            'aria-describedby': 'leave',
-            tabindex: '0',
-          }),
-          EditorView.updateListener.of(({ docChanged, selectionSet, state, transactions }) => {
-            if (transactions.some((it) => it.annotation(isOpening))) return;
-            if (docChanged) this.#listener.changed(state.doc.toString());
-            else if (selectionSet) this.#listener.moved();
-          }),
-        ],
+    return [
+      Prec.highest(keymap.of(keys)),
+      keymap.of([indentWithTab, ...searchKeymap, ...historyKeymap, ...defaultKeymap]),
+      EditorView.editable.of(!isReadOnly),
+      search({ top: true }),
+      this.#typeSupport,
+      typescriptLanguage,
+      syntaxHighlighting(classHighlighter),
+      lineNumbers(),
+      gutters({ fixed: false }),
+      drawSelection(),
+      marks,
+      indentOnInput(),
+      bracketMatching(),
+      EditorView.contentAttributes.of({
+        'aria-label': file,
+        'aria-describedby': 'leave',
+        tabindex: '0',
       }),
-    );
-  }
-
-  /** Replaces the text as one step that Undo can revert, and puts the cursor where the two texts begin to differ. */
-  replace(text: string, annotations: readonly Annotation<true>[] = []): void {
-    const now = this.#view.state.doc.toString();
-    if (now === text) return;
-    let from = 0;
-    while (from < now.length && now[from] === text[from]) from++;
-    let same = 0;
-    const most = Math.min(now.length, text.length) - from;
-    while (same < most && now.at(-1 - same) === text.at(-1 - same)) same++;
-    const insert = text.slice(from, text.length - same);
-    this.#view.dispatch({
-      changes: { from, to: now.length - same, insert },
-      // The old selection would be stretched over the new text, and the next key would delete all of that.
-      selection: { anchor: from },
-      annotations: [isolateHistory.of('full'), ...annotations],
-    });
+      EditorView.updateListener.of(({ docChanged, selectionSet, state, transactions }) => {
+        if (transactions.some((it) => it.annotation(isOpening))) return;
+        if (docChanged) this.#listener.changed(state.doc.toString());
+        else if (selectionSet) this.#listener.moved();
+      }),
+    ];
   }
 
   /**
