@@ -14,6 +14,14 @@ export function fromOption(): Option {
   return new Option('--from <folder>', "somebody's checkout, folder, file or ZIP, or solutions");
 }
 
+/** The class that something is for. */
+export function handOutOption(): Option {
+  return new Option(
+    '--hand-out <folder>',
+    'for the class with this hand-out. Default: the one that you made last',
+  );
+}
+
 const ONE_GUARANTEE = "one guarantee alone, by its id or its level's number";
 
 /** One guarantee alone. */

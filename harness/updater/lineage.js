@@ -4,7 +4,7 @@
 // a force push has withdrawn, a repository that shares no commit with ours, and a hand-out, which must not get the
 // solutions.
 import { commitTree, git, gitKnows, isAncestor, linesOf, treeOf } from '../base/git.js';
-import { ANSWERS } from '../base/hand-out-files.js';
+import { isForInstructors, isForStudents } from '../base/hand-out-files.js';
 import { isAttempt } from './exercise-paths.js';
 
 /** @import { Asking, Tree } from '../base/git.js' */
@@ -97,7 +97,8 @@ function nearestVersion(
 
 /**
  * The lineage for a hand-out. A kata that came without solutions must get none, not even in its history. So instead of
- * the fetched commit, it merges a commit without parents that has all files but the answers.
+ * the fetched commit, it merges a commit without parents. That has the files that are known to be for students, and
+ * those that the hand-out has already, such as what its instructor has included.
  *
  * @returns {Lineage}
  */
@@ -113,7 +114,15 @@ function forHandOut(
   const same = earlier.get(fetched);
   if (same !== undefined)
     return { newest: same, common: same, old: treeOf(root, same), withdrawn: undefined };
-  const files = new Map([...treeOf(root, fetched)].filter(([path]) => !ANSWERS.test(path)));
+  const [own, all] = [treeOf(root, head), [...treeOf(root, fetched)]];
+  const isSolution = (/** @type {string} */ path) => /^solutions\/\d\d-([^/]+)\/\1\.ts$/.test(path);
+  const solutions = new Set(all.filter(([path]) => isSolution(path)).map(([, { blob }]) => blob));
+  const files = new Map(
+    all
+      .filter(([path]) => isForStudents(path) || (own.has(path) && !isForInstructors(path)))
+      // An attempt gets its stub below.
+      .filter(([path, { blob }]) => isAttempt(path) || !solutions.has(blob)),
+  );
   for (const [path, { mode }] of files) {
     const blob = isAttempt(path) && stubOf(root, fetched, path);
     if (blob) files.set(path, { mode, blob });

@@ -5,7 +5,7 @@ import { mkdirSync } from 'node:fs';
 import { git } from '../base/git.js';
 import { UserError, reportError } from '../base/user-error.js';
 import { BUNDLE } from './source.js';
-import { hasPrivateHistory } from '../base/private-file.js';
+import { findPrivateHistory } from '../base/private-data.js';
 
 try {
   if (process.env['npm_command'] === 'pack') bundleHistory();
@@ -20,9 +20,10 @@ try {
 function bundleHistory() {
   if (git('.', ['rev-parse', '--is-shallow-repository']) === 'true')
     throw new UserError("This clone doesn't have all commits.", 'git fetch --unshallow');
-  if (hasPrivateHistory('.'))
+  const found = findPrivateHistory('.');
+  if (found)
     throw new UserError(
-      "A package has git's history, and yours has private guarantees.",
+      `A package has git's history, and yours has ${found.what} in ${found.path}.`,
       'npm run update -- --hand-out ../for-class, and give people that',
     );
   mkdirSync('.kata', { recursive: true });

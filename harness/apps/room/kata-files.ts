@@ -9,7 +9,8 @@ import { askGitHere } from '../../workspace/exercises/git.ts';
 import { makeTemporaryFolder } from '../../workspace/system/temporary-folder.ts';
 import { json, type HttpReply } from './http.ts';
 import { ROOT } from '../../workspace/system/paths.js';
-import { hasPrivateHistory } from '../../base/private-file.js';
+import { findPrivateHistory } from '../../base/private-data.js';
+import { visible } from '../../workspace/terminal/visible.ts';
 import { UserError } from '../../base/user-error.js';
 
 /** Answers a request from git or npm, such as `GET /kata.git/HEAD`. Returns undefined for any other request. */
@@ -20,14 +21,15 @@ export type KataFiles = (asked: string, host: string) => HttpReply | undefined;
  * branch, including those that are made later, and `/npm/` has the packages, as far as npm's cache has them. `root` may
  * be a hand-out. Returns undefined if `root` is a shallow clone, or if git distrusts the folder.
  *
- * @throws UserError if its history has private guarantees
+ * @throws UserError if its history has private guarantees, or the data of a class
  */
 export function kataFiles(root = ROOT): KataFiles | undefined {
   const repository = distrustOf(root) ? undefined : bareRepository(root);
   if (repository === undefined) return undefined;
-  if (hasPrivateHistory(root))
+  const found = findPrivateHistory(root);
+  if (found)
     throw new UserError(
-      "People could clone git's history, which has private guarantees.",
+      visible(`People could clone git's history, which has ${found.what} in ${found.path}.`),
       'npm run update -- --hand-out ../a-new-folder, then npm run room',
     );
   const refresh = follow(repository, root);
@@ -73,10 +75,11 @@ function follow(repository: string, root: string): () => void {
   return () => {
     const commit = commitNamed(root, branch ?? 'HEAD') ?? commitNamed(root, 'HEAD');
     if (commit === handled) return;
-    if (hasPrivateHistory(root, commit)) {
+    const found = findPrivateHistory(root, commit);
+    if (found) {
       handled = commit;
       process.stderr.write(
-        " Your new commits have private guarantees, so the room doesn't serve them.\n",
+        ` The room doesn't serve your new commits, since they have ${found.what} in ${visible(found.path)}.\n`,
       );
       return;
     }

@@ -14,6 +14,11 @@ export function deckNames(): readonly string[] {
   return [...new Set([...taught, ...allNames().filter((name) => !taken.has(name))])];
 }
 
+/** The names of the decks for a class with this hand-out: those of its exercises, and none of a later week. */
+export function deckNamesFor(handOut: string): readonly string[] {
+  return [...new Set(course(handOut).modules.flatMap(({ id }) => deckNameOf(id) ?? []))];
+}
+
 /** The deck with an exercise's name, or else one with its number that no other exercise claims, such as `00-welcome`. */
 export function deckNameOf(id: string): string | undefined {
   const alike = allNames().filter((name) => name.startsWith(`${digitsOf({ id })}-`));

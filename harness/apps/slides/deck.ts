@@ -57,6 +57,11 @@ export function readHeading({ text }: Slide): string {
   return /^#+ (.+)$/m.exec(text)?.[1]?.trim() ?? '';
 }
 
+/** Whether people write code at a slide: "Exercise NN", or a second round like "Step 5: write for 20 minutes". */
+export function isWritingSlide({ text }: Slide): boolean {
+  return /^## (Exercise \d\d|.*: write for \d+ minutes)/m.test(text);
+}
+
 /**
  * Adjusts the times in a deck for an exercise that has `more` minutes than its lesson says, or fewer if that's negative.
  * The difference goes to the time for writing code, and all later slides move by as much.

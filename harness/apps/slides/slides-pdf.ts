@@ -6,7 +6,7 @@ import { UserError } from '../../base/user-error.js';
 import { withProgress } from '../../base/progress.js';
 import { save } from '../../workspace/system/save.ts';
 import { makeTemporaryFolder } from '../../workspace/system/temporary-folder.ts';
-import { deckNames } from './deck-files.ts';
+import { deckNames, deckNamesFor } from './deck-files.ts';
 import { findChromium } from '../../workspace/system/find-chromium.ts';
 import { buildSlides } from './slides-build.ts';
 
@@ -16,21 +16,24 @@ export interface PrintedDeck {
 }
 
 /**
- * Prints every deck into a folder, as a PDF with a page for each slide.
+ * Prints every deck into a folder, as a PDF with a page for each slide. With a hand-out, these are its students' decks.
  *
  * @throws UserError if there is no Chromium
  */
-export async function printSlides(folder: string): Promise<readonly PrintedDeck[]> {
+export async function printSlides(
+  folder: string,
+  handOut?: string,
+): Promise<readonly PrintedDeck[]> {
   const executablePath = findChromium();
   if (executablePath === undefined)
     throw new UserError(NO_CHROMIUM, HOW_TO_GET_IT[process.platform] ?? BUILD);
   const built = makeTemporaryFolder();
   const browser = await chromium.launch({ executablePath });
   try {
-    await buildSlides(built);
+    await buildSlides(built, handOut);
     const page = await browser.newPage();
     const printed: PrintedDeck[] = [];
-    const decks = deckNames();
+    const decks = handOut ? deckNamesFor(handOut) : deckNames();
     await withProgress('Printing the decks', async (update) => {
       for (const [nth, deck] of decks.entries()) {
         update(`Printing deck ${nth + 1} of ${decks.length}, ${deck}`);

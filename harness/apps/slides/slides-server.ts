@@ -6,7 +6,7 @@ import { createServer } from 'vite';
 import { serveAttempts } from './mine.ts';
 import { slidesConfig } from './slides-build.ts';
 import { ROOT } from '../../workspace/system/paths.js';
-import { PRIVATE_FILE } from '../../base/private-file.js';
+import { PRIVATE_FILE } from '../../base/private-data.js';
 
 export interface SlidesServer {
   readonly url: string;
@@ -19,9 +19,10 @@ export async function serveSlides({
   attempts = join(ROOT, 'exercises'),
   port = 8000,
 }: { attempts?: string | undefined; port?: number | undefined } = {}): Promise<SlidesServer> {
+  const config = slidesConfig();
   const server = await createServer({
-    ...slidesConfig,
-    plugins: [slidesConfig.plugins, serveAttempts(attempts)],
+    ...config,
+    plugins: [config.plugins, serveAttempts(attempts)],
     // An unknown address is a 404, not the list of decks again.
     appType: 'mpa',
     // reveal.js is a module without imports, so there's nothing to bundle beforehand.

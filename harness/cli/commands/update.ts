@@ -9,6 +9,7 @@ import { UserError } from '../../base/user-error.js';
 import { handOut } from '../../workspace/exercises/hand-out.ts';
 import { formatPath, workingDirectory } from '../../workspace/exercises/typed-path.ts';
 import { paragraph } from '../../workspace/terminal/paragraph.ts';
+import { describeLeftBehind } from '../screen/left-behind.ts';
 import { ROOT } from '../../workspace/system/paths.js';
 import { COURSE_FILE } from '../../base/hand-out-files.js';
 import { numberOf } from '../../workspace/exercises/catalog.ts';
@@ -19,7 +20,7 @@ export const command = new Command()
   .description('Brings the new kata, and keeps your exercises as you wrote them.')
   .argument('[source]', "an address of git's, or a packed kata. Default: where this one came from")
   .option('--hand-out <folder>', 'for instructors: makes or updates a kata without solutions there')
-  .option('--reveal', "hands out an exercise although it has a part of another one's answer")
+  .option('--reveal', 'hands out a file or an exercise although it gives an answer away')
   .action((source: string | undefined, { handOut: typed, reveal = false }: UpdateOptions) => {
     if (typed === undefined) return update(ROOT, source);
     if (source !== undefined)
@@ -37,11 +38,11 @@ interface UpdateOptions {
 
 async function handOutTo(typed: string, reveal: boolean): Promise<void> {
   const folder = resolve(workingDirectory(), typed);
-  const { isNew, before } = await handOut(folder, { reveal });
+  const { isNew, before, choice } = await handOut(folder, { reveal });
   const { modules, isCustom } = course(folder);
   const only = isCustom ? ` Its exercises are ${modules.map(numberOf).join(', ')}.` : '';
   const said = [
-    `${typed} ${isNew ? 'has' : 'already has'} your last commit, without the solutions, the slides and docs/teaching.${only} From now on, npm run room serves it.`,
+    `${typed} ${isNew ? 'has' : 'already has'} your last commit, without the solutions, the slides and docs/teaching.${only} From now on, the room, the playground, the built slides and the quiz sheets keep the solutions secret too.`,
   ];
   const withPrivate = modules.filter((each) => privatePartOf(each)).map(numberOf);
   if (withPrivate.length > 0)
@@ -56,5 +57,6 @@ async function handOutTo(typed: string, reveal: boolean): Promise<void> {
   const next = before
     ? 'push it, and have people type npm run update'
     : 'push it to a new repository, and let people clone that';
-  print(`\n${said.map((each) => paragraph(each)).join('\n\n')}\n Next: ${next}\n`);
+  const parts = [...said.map((each) => paragraph(each)), ...describeLeftBehind(choice)];
+  print(`\n${parts.join('\n\n')}\n\n Next: ${next}\n`);
 }

@@ -39,9 +39,21 @@ test.each([
   ['cap=101', 'line 1: cap has to be a whole number from 0 to 100'],
   ['cap=1\ncap=2', 'line 2: there is a cap already.'],
   ['01 weight=1 weight=2', 'line 1: it says weight twice.'],
+  ['include=', 'line 1: include needs one file or folder'],
+  ['include=.', 'line 1: include needs one file or folder'],
+  ['include=../notes.md', 'line 1: include needs one file or folder'],
   ['01\n1', 'line 2: 01-lamport-clock is in the course already.'],
 ])('%j is refused with its place', (text, sentence) => {
   expect(() => read(text)).toThrow(`exercises/course.txt, ${sentence}`);
+});
+
+test.each([
+  'include=Notes/Week 1',
+  ' Include: ./Notes/Week 1/  # for Monday',
+  'include "Notes\\Week 1"',
+  'include = /Notes/Week 1',
+])('%j includes a folder, and keeps its spelling', (line) => {
+  expect(readCourse(`01\n${line}`, exercises()).included).toEqual(['Notes/Week 1']);
 });
 
 test("a number that two exercises share needs the folder's name", () => {

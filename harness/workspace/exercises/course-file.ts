@@ -1,6 +1,7 @@
 // Parses `course.txt`, in which an instructor chooses exercises and their order. A line is either an exercise with its
-// settings, such as `05 minutes=90 weight=2 blank`, or `cap=50`. People type it by hand, so the parser tolerates other
-// punctuation, but refuses any word that it doesn't know.
+// settings, such as `05 minutes=90 weight=2 blank`, or `cap=50`, or `include=syllabus.pdf`. People type it by hand, so
+// the parser tolerates other punctuation, but refuses any word that it doesn't know.
+import { posix } from 'node:path';
 import { COURSE_FILE } from '../../base/hand-out-files.js';
 import { UserError } from '../../base/user-error.js';
 import { visible } from '../terminal/visible.ts';
@@ -11,6 +12,7 @@ import { type Exercise, matchExercises } from './catalog.ts';
 export interface CourseFile {
   readonly entries: readonly Entry[];
   readonly cap: number | undefined;
+  readonly included: readonly string[];
 }
 
 interface Entry {
@@ -23,10 +25,16 @@ interface Entry {
 /** @throws UserError with the first line that's wrong */
 export function readCourse(text: string, all: readonly Exercise[]): CourseFile {
   const entries: Entry[] = [];
+  const included: string[] = [];
   let cap: number | undefined;
   for (const [i, line] of text.split('\n').entries()) {
     const wrong = (why: string) =>
       new UserError(visible(`${COURSE_FILE}, line ${i + 1}: ${why}.`), NEXT);
+    const [, typedPath] = INCLUDE.exec(line) ?? [];
+    if (typedPath !== undefined) {
+      included.push(pathIn(typedPath, wrong));
+      continue;
+    }
     const [first, ...more] = wordsIn(line);
     if (first === undefined) continue;
     if (first.includes('=')) {
@@ -46,7 +54,18 @@ export function readCourse(text: string, all: readonly Exercise[]): CourseFile {
     const settings = settingsIn(words, ['minutes', 'weight'], wrong);
     entries.push({ exercise, ...settings, ...(isBlank && { isBlank }) });
   }
-  return { entries, cap };
+  return { entries, cap, included };
+}
+
+/** A path as git spells it. It may have spaces, so it's the rest of the line, up to a comment. */
+function pathIn(typed: string, wrong: (why: string) => Error): string {
+  const bare = typed
+    .replace(/(^|\s)#.*/, '')
+    .trim()
+    .replace(/^["'“‘](.*)["'”’]$/, '$1');
+  const path = posix.normalize(bare.replaceAll('\\', '/')).replaceAll(/^\/|\/$/g, '');
+  if (path !== '' && !/^\.\.?(\/|$)/.test(path)) return path;
+  throw wrong('include needs one file or folder, from the top of the checkout, like docs/notes.md');
 }
 
 /**
@@ -93,6 +112,7 @@ function settingsIn<Key extends keyof typeof VALUES>(
 
 /** `05:`, and a folder as a shell completes it: `exercises/05-single-value-paxos/`. */
 const EXERCISE_FIRST = /^\s*(?:\.[\\/])?(?:exercises[\\/])?(\d[^\s\\/:=]*)[\\/]?\s*:?/;
+const INCLUDE = /^\s*include\b\s*[=:]?(.*)/i;
 const VALUES = {
   minutes: [/^[1-9]\d{0,3}$/, 'a whole number from 1 to 9999'],
   weight: [/^(\d{1,8}|\d{0,4}\.\d+)$/, 'a number of at least 0'],

@@ -17,6 +17,8 @@ export interface Course {
   readonly modules: readonly Module[];
   /** The percentage of an exercise's points that unsafe code gets at most. */
   readonly cap?: number | undefined;
+  /** The instructor's own files and folders that go into a hand-out. */
+  readonly included?: readonly string[];
   /** Whether an instructor's file says so. Otherwise it's the kata's curriculum. */
   readonly isCustom: boolean;
 }
@@ -48,13 +50,15 @@ export function course(root = ROOT): Course {
       'rename it to course.txt, and run this again',
     );
   if (!existsSync(file)) return curriculum(all);
-  const { entries, cap } = readCourse(savedText(readFileSync(file)), all);
+  const { entries, ...settings } = readCourse(savedText(readFileSync(file)), all);
   const modules = entries.map(
     ({ exercise, minutes = exercise.minutes, weight = 1, isBlank = false }) => {
       return { ...exercise, minutes, weight, isBlank, group: 'Your course', needs: [] };
     },
   );
-  return modules.length > 0 ? { modules, cap, isCustom: true } : { ...curriculum(all), cap };
+  return modules.length > 0
+    ? { modules, ...settings, isCustom: true }
+    : { ...curriculum(all), ...settings };
 }
 
 /** Whether the course begins this exercise with its blank class. @throws UserError if the course file has a mistake */

@@ -1,38 +1,44 @@
-import { existsSync, mkdirSync, readdirSync, statSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { git, gitKnows, linesOf } from '../../base/git.js';
+import { git, gitKnows } from '../../base/git.js';
 import { withProgress } from '../../base/progress.js';
-import { ANSWERS, COURSE_FILE, HAND_OUT } from '../../base/hand-out-files.js';
+import { COURSE_FILE, HAND_OUT } from '../../base/hand-out-files.js';
+import { findPrivateHistory } from '../../base/private-data.js';
 import { UserError } from '../../base/user-error.js';
+import { savedText } from '../../teaching/attempt/saved-text.ts';
 import { ROOT } from '../system/paths.js';
 import { makeTemporaryFolder } from '../system/temporary-folder.ts';
-import { copy, removeFile } from '../../base/platform/files.js';
-import { remember, readStateFile } from '../system/state-dir.ts';
+import { tryToGet } from '../system/try-to-get.ts';
+import { copy } from '../../base/platform/files.js';
+import { answerTo, type Phrases } from './answer-phrases.ts';
 import { giveAways } from './give-aways.ts';
+import { type Choice, chooseFiles, type Committed } from './hand-out-choice.ts';
+import { isHandOut, rememberHandOut } from './last-hand-out.ts';
 import { formatPath } from './typed-path.ts';
 import { paragraph } from '../terminal/paragraph.ts';
+import { visible } from '../terminal/visible.ts';
 import { needBlank } from './blank.ts';
-import { type Exercise, EXERCISE_FOLDER } from './catalog.ts';
-import { course } from './course.ts';
-import { stubInGit } from './stub-in-git.ts';
+import { type Exercise, EXERCISE_FOLDER, exercises, outages } from './catalog.ts';
+import { course, type Module } from './course.ts';
+import { stubInGit, unwrittenStub } from './stub-in-git.ts';
 import { refuseCommittedLeaks, refuseLeaks } from './private-leaks.ts';
 
-/**
- * Makes a repository with this checkout's last commit, but only with the course's exercises, and without the answers.
- * It has a history of its own, so git can't bring them back, and neither can an update. In a hand-out that exists,
- * this adds a commit.
- *
- * @returns whether anything has changed, and what the hand-out was before, if there was one
- * @throws UserError if the folder has other files or changes that aren't committed, an exercise isn't committed, or
- *   private guarantees would get out. So would an answer that's in another exercise, unless `reveal` allows that
- */
-export async function handOut(
-  folder: string,
-  { reveal = false } = {},
-): Promise<{
+export interface MadeHandOut {
+  /** Whether anything has changed. */
   readonly isNew: boolean;
+  /** What the hand-out was before, if there was one. */
   readonly before: Earlier | undefined;
-}> {
+  readonly choice: Choice;
+}
+
+/**
+ * Makes a repository with those files of this checkout's last commit that are for students. It has a history of its own,
+ * so git can't bring the others back, and neither can an update. In a hand-out that exists, this adds a commit.
+ *
+ * @throws UserError if the folder has other files or changes that aren't committed, an exercise isn't committed, or
+ *   private guarantees or a class's data would get out. So would an answer, unless `reveal` allows that
+ */
+export async function handOut(folder: string, { reveal = false } = {}): Promise<MadeHandOut> {
   // An update loads this file, too, and shouldn't wait for the engine.
   const { goodRunOf, saveGoodRun, withoutSolution } = await import('./good-run.ts');
   const { writeHandOutPages } = await import('./hand-out-pages.ts');
@@ -47,18 +53,25 @@ export async function handOut(
     );
   const modules = taught.modules.filter(isCommitted);
   const stubs = new Map(
-    modules.map((each) => [each, each.isBlank ? needBlank(each) : stubInGit(each, AGAIN)]),
+    modules.map((each) => [fileOf(each), each.isBlank ? needBlank(each) : stubInGit(each, AGAIN)]),
   );
   const before = existsSync(folder) && !isEmpty(folder) ? earlierIn(folder) : undefined;
+  const committed = readLastCommit(stubs);
+  const answers = exercises().map((each) =>
+    answerTo(each, stubs.get(fileOf(each)) ?? unwrittenStub(each)),
+  );
+  const choice = chooseFiles(committed, {
+    taught: [...modules, ...outages()],
+    untaught: exercises().filter((each) => !stubs.has(fileOf(each))),
+    included: taught.included ?? [],
+    answers,
+  });
   // This comes before anything is written, because git would keep the answer in the hand-out's history.
-  const leaks = reveal ? [] : giveAways(stubs, before?.exercises ?? []);
-  if (leaks.length > 0)
-    throw new UserError(
-      paragraph(
-        `${leaks.join(' ')} So nothing was handed out. Leave such an exercise out of ${COURSE_FILE} until the other one has been handed in.`,
-      ).trim(),
-      `if the answers needn't be secret any more, npm run update -- --hand-out ${formatPath(folder)} --reveal`,
-    );
+  if (!reveal) {
+    const given = new Map(modules.map((each) => [each, phrasesOfCode(each, choice)]));
+    refuseCopies(folder, choice, committed);
+    refuseGiveAways(folder, giveAways(given, answers, before?.exercises ?? []));
+  }
   const goodRuns = await withProgress('Recording the runs to watch', async (update) => {
     const runs = [];
     for (const [nth, each] of modules.entries()) {
@@ -68,10 +81,6 @@ export async function handOut(
     }
     return runs;
   });
-  const isLeftOut = (path: string) =>
-    taught.isCustom &&
-    /^exercises\/\d\d-/.test(path) &&
-    !modules.some((each) => path.startsWith(`${each.folder}/`));
   if (before === undefined) {
     mkdirSync(folder, { recursive: true });
     git(folder, ['init', '--quiet']);
@@ -79,25 +88,22 @@ export async function handOut(
     // Its history keeps the earlier files.
     git(folder, ['rm', '-r', '--quiet', '.']);
   }
-  const env = { GIT_INDEX_FILE: join(makeTemporaryFolder(), 'index') };
-  git(ROOT, ['read-tree', 'HEAD'], { env });
-  const paths = git(ROOT, ['ls-files', '-z'], { env }).split('\0');
-  const input = paths
-    .filter((path) => path !== '' && !ANSWERS.test(path) && !isLeftOut(path))
-    .join('\0');
-  git(ROOT, ['checkout-index', '--force', '-z', '--stdin', `--prefix=${folder}/`], { env, input });
-  for (const [each, stub] of stubs) writeFileSync(join(folder, each.folder, each.file), stub);
+  committed.checkOut([...choice.files.keys()], folder);
+  for (const [path, stub] of stubs) writeFileSync(join(folder, path), stub);
   for (const [each, run] of goodRuns) if (run) saveGoodRun(folder, each, run);
   // The file that chose the exercises, even if it isn't committed.
-  removeFile(join(folder, COURSE_FILE));
   if (existsSync(join(ROOT, COURSE_FILE))) copy(join(ROOT, COURSE_FILE), join(folder, COURSE_FILE));
   writeHandOutPages(folder, { ...taught, modules });
-  remember(LAST, folder);
+  rememberHandOut(folder);
   git(folder, ['add', '--all']);
-  if (git(folder, ['status', '--porcelain']) === '') return { isNew: false, before };
+  // A file that the course file includes may be one that git ignores.
+  git(folder, ['update-index', '--add', '-z', '--stdin'], {
+    input: [...choice.files.keys()].join('\0'),
+  });
+  if (git(folder, ['status', '--porcelain']) === '') return { isNew: false, before, choice };
   const author = gitKnows(folder, 'var', 'GIT_COMMITTER_IDENT') ? [] : NOBODY;
   git(folder, [...author, 'commit', '--quiet', '--no-gpg-sign', '--no-verify', '-m', HAND_OUT]);
-  return { isNew: true, before };
+  return { isNew: true, before, choice };
 }
 
 export interface Earlier {
@@ -106,14 +112,64 @@ export interface Earlier {
   readonly exercises: readonly string[];
 }
 
-/** The folder of the hand-out that was made last from this checkout. */
-export function lastHandOut(): string | undefined {
-  return readStateFile(LAST);
+/** The files of the last commit, with these stubs in place of what an instructor may have written into them. */
+function readLastCommit(
+  stubs: ReadonlyMap<string, string>,
+): Committed & { checkOut(paths: readonly string[], into: string): void } {
+  const env = { GIT_INDEX_FILE: join(makeTemporaryFolder(), 'index') };
+  git(ROOT, ['read-tree', 'HEAD'], { env });
+  const paths = git(ROOT, ['ls-files', '-z'], { env }).split('\0').filter(Boolean);
+  const checkOut = (some: readonly string[], into: string) => {
+    const args = ['checkout-index', '--force', '-z', '--stdin', `--prefix=${into}/`];
+    git(ROOT, args, { env, input: some.join('\0') });
+  };
+  const all = makeTemporaryFolder();
+  checkOut(paths, all);
+  // A submodule or a link that leads nowhere has no text.
+  const read = (path: string) =>
+    stubs.get(path) ?? tryToGet(() => savedText(readFileSync(join(all, path)))) ?? '';
+  return { paths, read, checkOut };
 }
 
-export function isHandOut(folder: string): boolean {
-  if (!existsSync(join(folder, '.git'))) return false;
-  return linesOf(gitKnows(folder, 'log', '--max-parents=0', '--format=%s')).includes(HAND_OUT);
+/** A file with most of a solution can't just stay behind if an exercise needs it. One that people have already is no news. */
+function refuseCopies(folder: string, { copies }: Choice, { read }: Committed): void {
+  const isOut = (path: string) =>
+    tryToGet(() => savedText(readFileSync(join(folder, path)))) === read(path);
+  const copied = copies.find(({ path, neededBy }) => neededBy !== undefined && !isOut(path));
+  if (copied === undefined) return;
+  throw new UserError(
+    inLines(
+      `${copied.path} has most of the solution of ${copied.of}, and ${copied.neededBy} needs that file, so nothing was handed out.`,
+    ),
+    `take the solution out, and commit that. Or, ${ifNotSecret(folder)}`,
+  );
+}
+
+function refuseGiveAways(folder: string, leaks: readonly string[]): void {
+  if (leaks.length === 0) return;
+  throw new UserError(
+    inLines(
+      `${leaks.join(' ')} So nothing was handed out. Leave such an exercise out of ${COURSE_FILE} until the other one has been handed in.`,
+    ),
+    ifNotSecret(folder),
+  );
+}
+
+function ifNotSecret(folder: string): string {
+  return `if the answers needn't be secret any more, npm run update -- --hand-out ${formatPath(folder)} --reveal`;
+}
+
+function inLines(sentences: string): string {
+  return paragraph(visible(sentences), undefined, '');
+}
+
+function phrasesOfCode({ folder }: Module, { files }: Choice): Phrases {
+  const own = [...files].filter(([path]) => path.startsWith(`${folder}/`) && path.endsWith('.ts'));
+  return new Set(own.flatMap(([, phrases]) => [...phrases]));
+}
+
+function fileOf({ folder, file }: Exercise): string {
+  return `${folder}/${file}`;
 }
 
 function isCommitted({ folder }: Exercise): boolean {
@@ -124,21 +180,30 @@ function isEmpty(folder: string): boolean {
   return statSync(folder).isDirectory() && readdirSync(folder).length === 0;
 }
 
-/** The hand-out in a folder. @throws UserError if the folder has other files, or changes that aren't committed */
+/**
+ * The hand-out in a folder.
+ *
+ * @throws UserError if the folder has other files, changes that aren't committed, or private data in its history
+ */
 function earlierIn(folder: string): Earlier {
   if (!isHandOut(folder))
     throw new UserError(`${folder} has other files, so nothing was done.`, AGAIN);
+  const found = findPrivateHistory(folder);
+  if (found)
+    throw new UserError(
+      inLines(
+        `The history of ${formatPath(folder)} has ${found.what} in ${found.path}, and each clone gets that history, so nothing was handed out. Delete the repository that you've pushed it to, and push a new hand-out in its place. Students' clones keep what they have, so change any secret seed, and tell whoever looks after personal data where you teach.`,
+      ),
+      AGAIN,
+    );
   if (git(folder, ['status', '--porcelain']) !== '')
     throw new UserError(
       `${folder} has changes that aren't committed.`,
       'git status, in that folder',
     );
-  const exercises = readdirSync(join(folder, 'exercises')).filter((name) =>
-    EXERCISE_FOLDER.test(name),
-  );
-  return { commit: git(folder, ['rev-parse', '--short', 'HEAD']), exercises };
+  const ids = readdirSync(join(folder, 'exercises')).filter((name) => EXERCISE_FOLDER.test(name));
+  return { commit: git(folder, ['rev-parse', '--short', 'HEAD']), exercises: ids };
 }
 
-const LAST = 'hand-out.txt';
 const NOBODY = ['-c', 'user.name=The kata', '-c', 'user.email=kata@example.com'];
 const AGAIN = 'npm run update -- --hand-out ../a-new-folder';

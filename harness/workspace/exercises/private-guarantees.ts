@@ -2,7 +2,7 @@
 // count in a grade but which students never get. `part` is the exercise with that file in place of its tests.
 import { readFileSync } from 'node:fs';
 import { stripVTControlCharacters } from 'node:util';
-import { PRIVATE_FILE } from '../../base/private-file.js';
+import { PRIVATE_FILE } from '../../base/private-data.js';
 import { UserError } from '../../base/user-error.js';
 import type { Exercise } from './catalog.ts';
 import { cachedWithTests, compileTests } from './compiled-tests.ts';

@@ -3,7 +3,7 @@
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { basename, join, sep } from 'node:path';
 import { gitKnows, linesOf } from '../../base/git.js';
-import { PRIVATE_FILE } from '../../base/private-file.js';
+import { PRIVATE_FILE } from '../../base/private-data.js';
 import { UserError } from '../../base/user-error.js';
 import { ROOT } from '../system/paths.js';
 import { hasSolutions } from './catalog.ts';

@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { PRIVATE_FILE } from '../../base/private-file.js';
+import { PRIVATE_FILE } from '../../base/private-data.js';
 import type { Exercise } from './catalog.ts';
 
 /**

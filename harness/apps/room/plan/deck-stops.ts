@@ -3,13 +3,13 @@
 import { type Exercise, tourFile } from '../../../workspace/exercises/catalog.ts';
 import { hasLab } from '../../../workspace/exercises/lab-file.ts';
 import { formatAddress } from '../../playground/address.ts';
-import { readHeading, type Slide, spanOf, withoutSpan } from '../../slides/deck.ts';
+import { isWritingSlide, readHeading, type Slide, spanOf, withoutSpan } from '../../slides/deck.ts';
 import { nameAgenda } from './agenda.ts';
 import { type DraftStop, makeIdCounter } from './draft.ts';
 import type { TeachingTopic } from './material.ts';
 import { joinParagraphs, readTeachingNotes, stripMarkdown } from './sections.ts';
 import type { Projection } from './stop.ts';
-import { isMistakeSlide, isQuestionsSlide, isWritingSlide } from './writing-time.ts';
+import { isMistakeSlide, isQuestionsSlide } from './writing-time.ts';
 
 export interface DeckStop extends DraftStop {
   /** The index of the slide that it belongs to. */

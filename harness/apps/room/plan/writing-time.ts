@@ -1,6 +1,6 @@
 // Finds the parts of an exercise's deck around the time for writing code. It goes by the slides' headings, and by their
 // speaker notes, which begin with the slide's place in the session, such as `Minutes 5–20.`
-import { type Slide, spanOf } from '../../slides/deck.ts';
+import { isWritingSlide, type Slide, spanOf } from '../../slides/deck.ts';
 
 /** The indexes of the slides at which the parts of a deck begin. A missing part begins where the next one does. */
 export interface DeckParts {
@@ -26,11 +26,6 @@ export function findDeckParts(name: string, slides: readonly Slide[]): DeckParts
     answers: lastRound < 0 ? questions : answers,
     questions,
   };
-}
-
-/** Whether people write code at a slide: "Exercise NN", or a second round like "Step 5: write for 20 minutes". */
-export function isWritingSlide({ text }: Slide): boolean {
-  return /^## (Exercise \d\d|.*: write for \d+ minutes)/m.test(text);
 }
 
 export function isMistakeSlide({ text }: Slide): boolean {

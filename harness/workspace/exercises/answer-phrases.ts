@@ -1,0 +1,67 @@
+// Measures how much of an exercise's answer a text has. Like a plagiarism checker, it compares phrases, which are the
+// short sequences of tokens in the code, so neither a file's name nor its layout matters.
+import { existsSync, readFileSync } from 'node:fs';
+import type { Exercise } from './catalog.ts';
+
+export type Phrases = ReadonlySet<string>;
+
+/** The phrases of an exercise's solution. */
+export interface Answer {
+  readonly exercise: Exercise;
+  readonly whole: Phrases;
+  /** Those that its stub lacks. */
+  readonly written: Phrases;
+}
+
+/** Without a solution, the answer has no phrases, and no text has a part of it. */
+export function answerTo(exercise: Exercise, stub: string): Answer {
+  const solution = existsSync(exercise.solution) ? readFileSync(exercise.solution, 'utf8') : '';
+  const whole = phrasesIn(solution);
+  return { exercise, whole, written: whole.difference(phrasesIn(stub)) };
+}
+
+/** Whether these phrases have more of an answer than unrelated code would have by chance. */
+export function hasPartOf(answer: Answer, phrases: Phrases): boolean {
+  const shared = answer.written.intersection(phrases).size;
+  const isTelling = shared >= TELLING_PHRASES && shared >= answer.written.size * A_PART;
+  return isTelling || hasMostOf(answer, phrases);
+}
+
+/** A very short answer may occur in any program, so it only counts along with most of the code around it. */
+export function hasMostOf({ whole, written }: Answer, phrases: Phrases): boolean {
+  const hasMost = (some: Phrases) => some.intersection(phrases).size > some.size / 2;
+  return hasMost(written) && (written.size >= 2 * TELLING_PHRASES || hasMost(whole));
+}
+
+/**
+ * Returns a function that finds the phrases of any text that may belong to these answers. It also reads code that's
+ * commented out, quoted, a part of a diff, or inside a JSON string.
+ */
+export function phraseFinder(answers: readonly Answer[]): (text: string) => Phrases {
+  const tokens = new Set(answers.flatMap(({ whole }) => [...whole].flatMap((it) => it.split(' '))));
+  return (text) => {
+    const lines = text.replaceAll('\\n', '\n');
+    const quoted = [...lines.matchAll(QUOTED)].map(([, line, block]) => line ?? block).join('\n');
+    return phrasesIn(`${lines}\n${quoted}`, tokens);
+  };
+}
+
+/** The phrases of some code, without its comments. Skipping those with a token that isn't `wanted` saves most of the time. */
+function phrasesIn(code: string, wanted?: ReadonlySet<string>): Phrases {
+  const tokens = code.replaceAll(/\/\/.*|\/\*[^]*?\*\//g, '').match(/\w+|[^\s\w;,]/g) ?? [];
+  const phrases = new Set<string>();
+  let start = 0;
+  for (const [i, token] of tokens.entries()) {
+    if (wanted && !wanted.has(token)) start = i + 1;
+    if (i + 1 - start >= TOKENS) phrases.add(tokens.slice(i + 1 - TOKENS, i + 1).join(' '));
+  }
+  return phrases;
+}
+
+const TOKENS = 8;
+/** Exercises that have nothing to do with each other share up to 8 % of an answer's phrases. */
+const A_PART = 0.1;
+/** About two lines of code. */
+const TELLING_PHRASES = 12;
+/** A line of a comment, a quotation or a diff, or a block comment that's no doc comment. */
+const QUOTED = /^[ \t]*(?:\/\/|[>+])(.*)|\/\*(?!\*)([^]*?)\*\//gm;
