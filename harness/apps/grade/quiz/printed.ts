@@ -14,6 +14,8 @@ export interface PrintedPaper {
   readonly key: Html;
   /** A hash of the hand-in that they were made from. Keys of version 0.12 and earlier don't have it. */
   readonly handIn: string | undefined;
+  /** Whether the sheet lists our solution, because the student's code gave no questions. */
+  readonly isOurs: boolean;
 }
 
 /**
@@ -32,7 +34,9 @@ export function readPrintedPapers(folder: string): Map<string, PrintedPaper> {
         `${key ? sheetsFile : keyFile} is missing or incomplete, and a new one might not match what you've printed.`,
         `restore it, or delete both ${PAPER_FILES.sheets} and ${PAPER_FILES.key} to make all sheets again`,
       );
-    papers.set(name, { sheet, key, handIn: /data-hand-in="(\w+)"/.exec(key.text)?.[1] });
+    const handIn = /data-hand-in="(\w+)"/.exec(key.text)?.[1];
+    const isOurs = key.text.includes('<b>These questions are about our solution');
+    papers.set(name, { sheet, key, handIn, isOurs });
   }
   return papers;
 }

@@ -2,11 +2,13 @@
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
+import { removeFile } from '../../../base/platform/files.js';
 import { escape } from '../../../engine/text/escape.ts';
 import { plural } from '../../../engine/text/plural.ts';
 import { giveEachOtherAway } from '../../../teaching/quiz/pairing.ts';
 import { QUESTIONS_PER_QUIZ, type Quiz } from '../../../teaching/quiz/quiz.ts';
 import { type Exercise, numberOf, SOLUTIONS } from '../../../workspace/exercises/catalog.ts';
+import { lastHandOut } from '../../../workspace/exercises/last-hand-out.ts';
 import { workingDirectory } from '../../../workspace/exercises/typed-path.ts';
 import { unwrap } from '../../../workspace/runner/load-result.ts';
 import { makeQuiz } from '../../../workspace/runner/make-quiz.ts';
@@ -48,6 +50,10 @@ export async function writeQuiz(
   }));
   const printed = readPrintedPapers(typed);
   const headingFor = ({ name }: Graded) => escape(name).trim();
+  const mayListOurs = lastHandOut() === undefined;
+  // Sheets are printed as a whole, so one from before the hand-out would still give the solution away.
+  const withdrawn = [...printed].filter(([, { isOurs }]) => isOurs && !mayListOurs);
+  for (const [heading] of withdrawn) printed.delete(heading);
   const hasSheet = (person: Graded) => printed.has(headingFor(person));
   const handInOf = ({ checkout }: Graded) => hashHandIn(exercise, sources.get(checkout));
   const changed = people.filter((person) => {
@@ -57,7 +63,11 @@ export async function writeQuiz(
   const waiting = people.filter((person) => !hasSheet(person) || changed.includes(person));
   const results = await mapOnAllCores('Making quiz', waiting, async (person) => ({
     person,
-    ...(await paperFor(person, exercise, sources.get(person.checkout), seed, secret)),
+    ...(await paperFor(person, exercise, sources.get(person.checkout), {
+      seed,
+      secret,
+      mayListOurs,
+    })),
   }));
 
   for (const { person, paper } of results) {
@@ -66,23 +76,36 @@ export async function writeQuiz(
     const [sheet, key] = [renderQuizSheet(exercise, paper), renderQuizKey(paper, handIn)];
     // New sheets go to the end, where they're easy to print on their own.
     printed.delete(headingFor(person));
-    printed.set(headingFor(person), { sheet, key, handIn });
+    printed.set(headingFor(person), { sheet, key, handIn, isOurs: paper.whyOurs !== undefined });
   }
   const papers = results.flatMap(({ paper }) => paper ?? []);
   const reasons = results.flatMap(({ person: { name }, paper, why }) => {
     if (why === undefined) return [];
-    return paper
-      ? `${name} gets questions about our solution: ${why}.`
-      : `${name} gets no sheet: ${why}, and our solution gives none either.`;
+    if (paper) return `${name} gets questions about our solution: ${why}.`;
+    const ours = mayListOurs ? 'gives none either' : 'is secret';
+    return `${name} gets no sheet: ${why}, and our solution ${ours}.`;
   });
-  if (printed.size === 0) {
-    say(`No hand-in gives a quiz about ${numberOf(exercise)}. Exercises 02, 05 and 06 work best.`);
-    list(reasons);
-    return false;
-  }
   const pathOf = (file: string) => resolve(workingDirectory(), typed, file);
   // A student may have sat the sheet that's replaced.
-  const earlierKey = changed.length > 0 && keepEarlierKey(pathOf(PAPER_FILES.key));
+  const earlierKey =
+    changed.length + withdrawn.length > 0 && keepEarlierKey(pathOf(PAPER_FILES.key));
+  if (withdrawn.length > 0)
+    say(
+      `Since your hand-out keeps the solution secret, ${plural(withdrawn.length, 'earlier sheet')} that listed it won't be printed again. The answers are still in ${earlierKey}.`,
+    );
+  const sayWhatToEnter = () => {
+    if (!people.every(hasSheet))
+      say(
+        `For a student without a sheet, enter 0, excused, or the score of an oral exam in ${marks}.`,
+      );
+  };
+  if (printed.size === 0) {
+    for (const file of Object.values(PAPER_FILES)) removeFile(pathOf(file));
+    say(`No hand-in gives a quiz about ${numberOf(exercise)}. Exercises 02, 05 and 06 work best.`);
+    list(reasons);
+    sayWhatToEnter();
+    return false;
+  }
   const allSheets = [...printed.values()].map(({ sheet }) => sheet);
   const allKeys = [...printed.values()].map(({ key }) => key);
   save(pathOf(PAPER_FILES.sheets), sheetsPage(exercise, allSheets), 'atomic');
@@ -104,6 +127,7 @@ export async function writeQuiz(
         `${name}'s code gives so few questions that one table hints at another's answer.`,
     );
   list([...replaced, ...overlaps, ...reasons]);
+  sayWhatToEnter();
   return people.every(hasSheet);
 }
 
@@ -132,13 +156,12 @@ function hashHandIn(exercise: Exercise, from: string | undefined): string {
   return createHash('sha256').update(code.replaceAll('\r', '')).digest('hex');
 }
 
-/** A paper about somebody's own code. If that gives none, it's about our solution, and `why` says what was wrong. */
+/** A paper about somebody's own code. If that gives none, `why` says what was wrong, and it may be about our solution. */
 async function paperFor(
   { name, exercises }: Graded,
   exercise: Exercise,
   from: string | undefined,
-  seed: number | undefined,
-  secret: string,
+  { seed, secret, mayListOurs }: { seed: number | undefined; secret: string; mayListOurs: boolean },
 ): Promise<{ readonly paper?: Paper; readonly why?: string | undefined }> {
   const grade = exercises[0] as ExerciseGrade;
   const publicOnes = grade.guarantees.filter(({ isPrivate }) => !isPrivate);
@@ -151,6 +174,7 @@ async function paperFor(
   if (holding.length === 0)
     why = couldNotRun(grade) ? "the code couldn't run" : 'the code keeps no guarantee';
   if (own && why === undefined) return { paper: { name, grade, quiz: own } };
+  if (!mayListOurs) return { why };
   const all = publicOnes.map(({ id }) => id);
   const ours = await makeQuiz(exercise, SOLUTIONS, { holding: all, seed, choice });
   return ours && !objectionTo(ours)
