@@ -23,11 +23,17 @@ jobs:
     timeout-minutes: 10
     steps:
       - uses: actions/checkout@v6
+        with:
+          # A hand-out takes its stubs from the history.
+          fetch-depth: 0
       - uses: actions/setup-node@v6
         with:
           node-version: 26
           cache: npm
       - run: npm ci
+      # The pages are public even if this repository isn't. After a hand-out, they're built without the solutions.
+      - if: github.event.repository.visibility != 'public'
+        run: npm run update -- --hand-out ../for-class --reveal
       - run: npm run slides -- --build
       # The exercises come first, and the slides are in a folder of their own.
       - run: mkdir site && mv .kata/slides site/slides && mv site/slides/catch.html site/slides/outages.html site/slides/playground.html site/slides/playground-types.js site/ && cp site/playground.html site/index.html
