@@ -11,18 +11,18 @@ export const TESTS_BY_FOLDER: readonly (readonly [changed: RegExp, words: string
   [/^((harness|slides)\/.*\.test\.ts)$/, '$1'],
   [/^(exercises\/(\d\d-|outages\/)|solutions\/\d\d-)/, 'dev/checks/ steps.mutation game-board'],
   [/^(harness\/(library|dev\/package)|docs\/library)\//, 'library/ planted'],
-  [/^(slides|harness\/apps\/slides)\//, 'slides e2e/instructor/room private-leaks'],
+  [/^(slides|harness\/apps\/slides)\//, 'slides e2e/instructor/room -leaks'],
   [/^(harness\/dev\/verify|\.github\/new-exercise)\//, 'verify vacuity'],
   [/^docs\/checks\.md$/, 'maintainer/verify'],
   [/^docs\/reference\.md$/, 'attendee/reference-page'],
   [/^docs\/upgrading\.md$/, 'update-sources'],
   [/^docs\/teaching\/(course|grading)\.md$/, 'instructor/$1'],
   [/\.md$|^docs\/|^\.github\/workflows\//, ''],
-  [/^harness\/(updater|cli\/additions)\//, 'update e2e/setup/install hand-out private-leaks'],
-  [/^harness\/(web|apps\/(catch|playground|tour|trace))\//, '.browser. catch/ playground/ game e2e/attendee/trace e2e/instructor/room private-leaks'],
+  [/^harness\/(updater|cli\/additions)\//, 'update e2e/setup/install hand-out -leaks'],
+  [/^harness\/(web|apps\/(catch|playground|tour|trace))\//, '.browser. catch/ playground/ game e2e/attendee/trace e2e/instructor/room -leaks'],
   [/^harness\/apps\/(etcd|live)\//, 'etcd live'],
   [/^harness\/apps\/(diff|lab)\//, '/$1'],
-  [/^harness\/apps\/(grade|room)\//, '$1 private-'],
+  [/^harness\/apps\/(grade|room)\//, '$1 private- -leaks'],
 ];
 
 export interface Affected {

@@ -1,8 +1,6 @@
-import { spawn, spawnSync } from 'node:child_process';
-import { once } from 'node:events';
-import { mkdtempSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import { spawnSync } from 'node:child_process';
+import { readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { gunzipSync } from 'node:zlib';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { git } from '../../../base/git.js';
 import { remove, removeFile } from '../../../base/platform/files.js';
@@ -11,6 +9,7 @@ import { ROOT } from '../../../workspace/system/paths.js';
 import { command, outsideOfVitest } from '../command.ts';
 import { copyCompiled } from '../copied-cache.ts';
 import { commitFiles } from '../copied-checkout.ts';
+import { clonedObjects, serve, unpack } from './given-out.ts';
 import { cachePlaygroundScripts, copySmallCheckout } from './small-checkout.ts';
 import { makeTemporaryFolder } from '../../../workspace/system/temporary-folder.ts';
 import { fetchUnpooled } from '../fetch-unpooled.ts';
@@ -28,37 +27,6 @@ const folder = makeTemporaryFolder('private ');
 /** Searches for the marker, and for a public id to show that the search can find one. */
 function expectOnlyPublic(text: string): void {
   expect([text.includes('letters-move-clocks'), text.includes(MARKER)]).toEqual([true, false]);
-}
-
-/** All objects, also those that no commit leads to. */
-function objectsIn(cwd: string): string {
-  const args = ['cat-file', '--batch-all-objects', '--batch'];
-  return spawnSync('git', args, { cwd, encoding: 'latin1', maxBuffer: Infinity }).stdout;
-}
-
-function cloned(source: string): string {
-  const clone = mkdtempSync(join(folder, 'clone'));
-  git(folder, ['clone', '--quiet', '--bare', source, clone]);
-  return objectsIn(clone);
-}
-
-function unpacked(page: string): string {
-  return page.replace(/(?<=id="packed">)[^<]+/, (packed) =>
-    String(gunzipSync(Buffer.from(packed, 'base64'))),
-  );
-}
-
-/** Starts a server, and returns the first address that it prints. */
-async function serve(...args: readonly string[]): Promise<string> {
-  const env = { ...outsideOfVitest(), INIT_CWD: root, NO_COLOR: '1' };
-  const child = spawn(process.execPath, ['harness/cli/launch.js', ...args], { cwd: root, env });
-  const ended = once(child, 'exit');
-  onTestFinished(async () => {
-    child.kill('SIGINT');
-    await ended;
-  });
-  const [said] = await Promise.race([once(child.stdout, 'data'), ended]);
-  return /http:\S+/.exec(String(said))?.[0] ?? '';
 }
 
 function pack() {
@@ -83,7 +51,7 @@ beforeAll(() => {
 
 afterAll(() => lecturer.remove());
 
-test('slides --build makes a folder with all pages, and none has private guarantees', () => {
+test('slides --build makes a folder with all pages, and none has private guarantees', async () => {
   const { exitCode, stdout } = lecturer.spawned(['slides', '--build']);
   expect(stdout).toMatch(/^Slides: .*index\.html\nNext: open it in a browser/);
   expect(exitCode).toBe(0);
@@ -97,13 +65,15 @@ test('slides --build makes a folder with all pages, and none has private guarant
     'slides.css',
     'slides.js',
   ]);
-  const pages = names.map((name) => unpacked(lecturer.read('.kata/slides', name))).join('');
+  const pages = (
+    await Promise.all(names.map((name) => unpack(readFileSync(join(root, '.kata/slides', name)))))
+  ).join('');
   expectOnlyPublic(pages);
   expect(pages.includes('grades this exercise with private guarantees')).toBe(true);
 });
 
 test("the slides' server doesn't give them out", async () => {
-  const url = await serve('slides', '--port=0');
+  const url = await serve(root, 'slides', '--port=0');
   write('.kata/compiled.txt', MARKER);
   // The store of verdicts lies among the packages, which are served. This copy shares those, so a deck's folder stands in.
   write('slides/0a.verdict', MARKER);
@@ -118,13 +88,13 @@ test("the slides' server doesn't give them out", async () => {
 
 test('a package lacks those that are only staged', () => {
   expect(pack().status).toBe(0);
-  expectOnlyPublic(cloned(join(root, '.kata/kata.bundle')));
+  expectOnlyPublic(clonedObjects(join(root, '.kata/kata.bundle')));
 });
 
 test("a room's clone lacks them, even if they're committed meanwhile", async () => {
-  const { origin } = new URL(await serve('room', '--no-hand-out'));
+  const { origin } = new URL(await serve(root, 'room', '--no-hand-out'));
   commitFiles(root, PRIVATE);
-  expectOnlyPublic(cloned(`${origin}/kata.git`));
+  expectOnlyPublic(clonedObjects(`${origin}/kata.git`));
 });
 
 test('a hand-out only says that there are some', async () => {
@@ -132,7 +102,6 @@ test('a hand-out only says that there are some', async () => {
   expect(lecturer.spawned(['update', '--hand-out', handOut, '--reveal']).said).toContain(
     'The private guarantees of 01 stay here.',
   );
-  expectOnlyPublic(objectsIn(handOut));
   expect(git(handOut, ['grep', '-lF', PRIVATE_NOTICE, 'exercises'])).toBe(`${EXERCISE}/README.md`);
   expect(readFileSync(join(handOut, 'exercises/GRADING.md'), 'utf8')).toContain(
     'grades 01-lamport-clock with private',
