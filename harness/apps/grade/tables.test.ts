@@ -147,7 +147,7 @@ describe('in a class of four', () => {
 
   test.for([
     'name,canvas_user_id,group_name,canvas_group_id\nAda,1,Red,7\nBob,2,Red,7\nCleo,3,,\nEve,5,,',
-    'Ada,Red\nBob,RED.\nCleo,\nDan',
+    'Ada,Ｒｅｄ\nBob,RED.\nCleo,\nDan',
     'Ada,Red\nBob,Red\nCleo,none\nDan,none',
     'Ada,Red\nBob,Red\nCleo,N/A\nDan,n/a',
     'Ada,🦉\nBob,🦉\nCleo,-\nDan,-',

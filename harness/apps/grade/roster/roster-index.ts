@@ -184,7 +184,7 @@ function spellingsOf(name: string): readonly string[] {
 export function groupKeyOf(group: string): string {
   const signs = group.match(/[\p{So}+*]|#(?! ?\d)/gu) ?? [];
   const numbers = group.match(/\d+/g) ?? [];
-  return [plainSpellingOf(group), ...numbers, ...signs].join(' ').trim();
+  return [plainSpellingOf(group.normalize('NFKC')), ...numbers, ...signs].join(' ').trim();
 }
 
 function plainSpellingOf(name: string): string {
