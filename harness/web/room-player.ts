@@ -9,9 +9,18 @@ export interface RoomPlayer {
   show(place: DeckPlace, fragment: number | 'last'): Promise<number>;
   /** Whether the current slide has a lab, whose controls the other windows follow. */
   hasLab(): boolean;
+  /** The settings of the current slide's labs, as a text for `showLabs` on another screen. */
+  readLabs(): string;
+  /** Gives labs the settings from `readLabs`, if they're at the same stop. Any other text is ignored. */
+  showLabs(text: string): void;
+  /** Whether somebody has opened the whole run of a scene on the current slide. */
+  hasOpenRun(): boolean;
   /** Lets the current slide count down, or ends that. Returns whether the slide now shows the clock. */
   countDown(countdown: SlideCountdown | undefined): boolean;
 }
+
+/** A lab sends this to its document whenever its settings have changed. */
+export const LAB_EVENT = 'lab-settings';
 
 export interface DeckPlace {
   readonly deck: string;

@@ -288,7 +288,7 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
       );
     });
 
-    test('stays at its stop when the speaker view opens, and then the two follow each other, also when a link is cut', async () => {
+    test('keeps its stop and an earlier click when the speaker view opens, and then the two follow each other', async () => {
       const context = await browser.newContext({ reducedMotion: 'reduce' });
       onTestFinished(() => context.close());
       await context.clock.install();
@@ -298,16 +298,19 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
       await projector.evaluate('shown');
       await projector.evaluate(`reveal.slide(${await page.evaluate('reveal.getIndices().h')})`);
       await projector.keyboard.press('PageDown');
+      const shownLab = projector.locator('section.present live-lab');
+      await shownLab.locator(`${LINK} g`).click();
+      await shownLab.locator(`${LINK}[aria-checked="true"]`).waitFor();
       const [speaker] = await Promise.all([
         projector.waitForEvent('popup'),
         projector.keyboard.press('s'),
       ]);
-      const shownLab = projector.locator('section.present live-lab');
       const copy = speaker
         .frameLocator('#current-slide iframe')
         .locator('section.present live-lab');
       const STOPS = '.fragment.visible';
       await copy.locator(STOPS).waitFor({ state: 'attached' });
+      await copy.locator(`${LINK}[aria-checked="true"]`).waitFor();
       // The speaker view holds its news back for half a second. A message of our own then arrives after them.
       await context.clock.runFor(1_000);
       await projector.evaluate(`addEventListener('message', ({ data }) => (window.last = data))`);

@@ -1,13 +1,15 @@
 // The slides inside a room, which decides what they show. They have no keys and no speaker view of their own there.
 // All decks are in this script, so another one opens without a reload, even while the room's server is down.
 import type { RevealApi, RevealConfig } from 'reveal.js';
+import * as v from 'valibot';
+import { parseJson } from '../../harness/teaching/attempt/parse-json.ts';
 import { element } from '../../harness/web/dom.ts';
 import type { DeckPlace, RoomPlayer, SlideCountdown } from '../../harness/web/room-player.ts';
 import { drawCountdown, removeCountdown } from './countdown.ts';
 import { createReveal } from './create-reveal.ts';
 import { decks } from './decks.ts';
 import { createLayoutPlugin } from './layouts.ts';
-import { listLabs, waitForLabs } from './live-lab.ts';
+import { LabState, listLabs, waitForLabs } from './live-lab.ts';
 
 export class SteeredDecks implements RoomPlayer {
   readonly #emptyDeck = element('deck').cloneNode(true);
@@ -21,25 +23,43 @@ export class SteeredDecks implements RoomPlayer {
     const section = reveal.getSlides()[slide];
     if (section === undefined) throw new Error(`The deck ${deck} has no slide ${slide + 1}.`);
     if (minutes !== undefined) replaceMinutes(section, minutes);
-    const { h, v } = reveal.getIndices(section);
+    const { h, v: below } = reveal.getIndices(section);
     reveal.syncFragments(section);
     const count = countFragments(section);
     const wanted = question === undefined ? fragment : question - 1;
     const revealed = wanted === 'last' ? count : Math.min(wanted, count);
     // reveal.js takes the index of the last visible fragment.
-    reveal.slide(h, v ?? 0, revealed - 1);
+    reveal.slide(h, below ?? 0, revealed - 1);
     return question === undefined ? count : 0;
   }
 
   hasLab(): boolean {
-    const slide = this.#open?.reveal.getCurrentSlide();
-    return listLabs().some((lab) => slide?.contains(lab));
+    return this.#listShownLabs().length > 0;
+  }
+
+  readLabs(): string {
+    return JSON.stringify(this.#listShownLabs().map(({ state }) => state));
+  }
+
+  showLabs(text: string): void {
+    for (const state of parseJson(text, v.array(LabState)).value ?? [])
+      for (const lab of this.#listShownLabs()) lab.follow(state);
+  }
+
+  hasOpenRun(): boolean {
+    const elements = this.#open?.reveal.getCurrentSlide()?.querySelectorAll('*') ?? [];
+    return [...elements].some(({ shadowRoot }) => shadowRoot?.querySelector('space-time'));
   }
 
   countDown(countdown: SlideCountdown | undefined): boolean {
     removeCountdown();
     const slide = this.#open?.reveal.getCurrentSlide();
     return slide !== undefined && countdown !== undefined && drawCountdown(slide, countdown);
+  }
+
+  #listShownLabs(): ReturnType<typeof listLabs> {
+    const slide = this.#open?.reveal.getCurrentSlide();
+    return listLabs().filter((lab) => slide?.contains(lab));
   }
 
   async #openDeck(name: string): Promise<RevealApi> {

@@ -1,7 +1,9 @@
 // The element that puts an exercise's lab on a slide. harness/web/lab draws it, as it does on the playground's page.
+import * as v from 'valibot';
 import type { LabSettings } from '../../harness/teaching/lab/controls.ts';
 import type { InteractiveLab, LabOutcome } from '../../harness/teaching/lab/interactive-lab.ts';
 import { LabBench } from '../../harness/web/lab/lab-bench.ts';
+import { LAB_EVENT } from '../../harness/web/room-player.ts';
 import { sentenceOf } from '../scenes/scene.ts';
 import { shareKeysWithDeck } from './lab-keys.ts';
 import {
@@ -16,10 +18,20 @@ import { loadSlideLab } from './labs.ts';
 import { fileOf, runMineInLab, whenSaved } from './mine.ts';
 import { isMine } from './space-time-story.ts';
 
-/** What a window tells the others when somebody uses a control. */
-interface ControlUsed {
-  readonly stop: number;
-  readonly settings: LabSettings;
+/** What a copy of a lab tells the others. `name` says which lab of which deck it is. */
+export type LabState = v.InferOutput<typeof LabState>;
+export const LabState = v.object({
+  name: v.string(),
+  stop: v.number(),
+  settings: v.record(
+    v.string(),
+    v.union([v.boolean(), v.number(), v.string(), v.pipe(v.array(v.string()), v.readonly())]),
+  ),
+});
+
+/** A copy has reached a stop, and asks whether somebody has used a control there before. */
+interface LabQuestion {
+  readonly askedAt: number;
 }
 
 /**
@@ -34,6 +46,23 @@ class LiveLab extends HTMLElement {
   #run!: (settings: LabSettings) => Promise<LabOutcome>;
   #settings: LabSettings = {};
   #shownStop = -1;
+  /** Whether somebody has used a control at this stop, in any window. */
+  #isTouched = false;
+  #otherWindows!: BroadcastChannel;
+
+  get state(): LabState {
+    const name = `${document.title}, lab ${listLabs().indexOf(this)}`;
+    return { name, stop: this.#shownStop, settings: this.#settings };
+  }
+
+  /** Takes the settings of another copy of this lab. A preview is a stop ahead, and has to stay there. */
+  follow({ name, stop, settings }: LabState): void {
+    const own = this.state;
+    if (this.#bench === undefined || name !== own.name || stop !== own.stop) return;
+    if (JSON.stringify(settings) === JSON.stringify(own.settings)) return;
+    this.#isTouched = true;
+    void this.#moveControls(settings);
+  }
 
   connectedCallback(): void {
     // For printing, reveal.js takes each slide out and puts it in again.
@@ -70,15 +99,16 @@ class LiveLab extends HTMLElement {
 
   #buildBench({ controls, model, start }: InteractiveLab, free: readonly string[]): void {
     const host = this.#part('bench');
-    const otherWindows = this.#joinOtherWindows();
+    this.#otherWindows = this.#joinOtherWindows();
     this.#bench = new LabBench(host, {
       controls,
       model,
       free,
       settings: start,
       onChange: (settings) => {
-        otherWindows.postMessage({ stop: this.#shownStop, settings } satisfies ControlUsed);
+        this.#isTouched = true;
         void this.#simulate(settings);
+        this.#otherWindows.postMessage(this.state);
       },
     });
     host.shadowRoot!.querySelector('style')!.append(PROJECTED_BENCH_STYLE);
@@ -87,12 +117,12 @@ class LiveLab extends HTMLElement {
 
   /** The speaker view and a room's previews are copies of the deck, which only follow its slides and fragments. */
   #joinOtherWindows(): BroadcastChannel {
-    const channel = new BroadcastChannel(`${document.title}, lab ${listLabs().indexOf(this)}`);
-    channel.addEventListener('message', ({ data }: MessageEvent<ControlUsed>) => {
+    const channel = new BroadcastChannel(this.state.name);
+    channel.addEventListener('message', ({ data }: MessageEvent<LabState | LabQuestion>) => {
       // A room has replaced this lab's deck with another.
       if (!this.isConnected) return channel.close();
-      // The preview is a stop ahead, and has to stay there.
-      if (data.stop === this.#shownStop) void this.#moveControls(data.settings);
+      if (!('askedAt' in data)) return this.follow(data);
+      if (this.#isTouched && data.askedAt === this.#shownStop) channel.postMessage(this.state);
     });
     return channel;
   }
@@ -101,6 +131,8 @@ class LiveLab extends HTMLElement {
     const stop = this.querySelectorAll('.fragment.visible').length;
     if (stop === this.#shownStop) return;
     this.#shownStop = stop;
+    this.#isTouched = false;
+    this.#otherWindows.postMessage({ askedAt: stop } satisfies LabQuestion);
     await this.#moveControls(stops[stop]!);
   }
 
@@ -111,6 +143,7 @@ class LiveLab extends HTMLElement {
 
   async #simulate(settings: LabSettings): Promise<void> {
     this.#settings = settings;
+    document.dispatchEvent(new Event(LAB_EVENT));
     try {
       this.#bench!.showOutcome(dropSmallPrint(await this.#run(settings)));
     } catch (error) {

@@ -3,11 +3,11 @@
 import * as v from 'valibot';
 import { HERE } from '../../workspace/system/localhost.ts';
 import { asRouted } from './address.ts';
+import { askForReload } from './build-stamp.ts';
 import { reviewShownCode } from './code/review-shown-code.ts';
 import type { Collector } from './collector.ts';
 import type { Day } from './day/day.ts';
 import { isDayPosition } from './day/read-position.ts';
-import type { GameRelay } from './game-relay.ts';
 import {
   eventStream,
   type HttpReply,
@@ -18,20 +18,22 @@ import {
   text,
 } from './http.ts';
 import type { Desk } from './overview.ts';
-import { PAGES } from './pages.ts';
+import type { RoomPages } from './pages.ts';
 import type { Room } from './room.ts';
+import type { ScreenRelay } from './screen-relay.ts';
 
 /** What the instructor's server shares with the public one. */
 interface DeskServerOptions {
   /** The port to try first. */
   readonly port: number;
   readonly day: Day;
-  /** The secret path, the people and the games of the current class. */
+  readonly pages: RoomPages;
+  /** The secret path, the people and the other screens of the current class. */
   readonly current: () => {
     readonly secret: string;
     readonly room: Room;
     readonly collector: Collector;
-    readonly games: GameRelay;
+    readonly relay: ScreenRelay;
   };
   readonly beginAgain: () => void;
   readonly overview: () => Promise<Desk>;
@@ -41,6 +43,7 @@ interface DeskServerOptions {
 export function serveDesk({
   port,
   day,
+  pages,
   current,
   beginAgain,
   overview,
@@ -48,19 +51,21 @@ export function serveDesk({
 }: DeskServerOptions): Promise<Listening> {
   return serveHttp(HERE, [port, 0], async (typed, body, isCrossOrigin) => {
     if (isCrossOrigin && !typed.startsWith('GET ')) return text(403, OTHER_ORIGIN);
-    const { secret, room, collector, games } = current();
+    const { secret, room, collector, relay } = current();
     const asked = asRouted(typed, secret);
     const readJson = async (): Promise<unknown> => JSON.parse(await body(MAX_BODY));
     const readId = async () => v.parse(v.object({ who: v.string() }), await readJson()).who;
     switch (asked) {
       case `GET /${secret}`:
-        return replyOrRedirect(PAGES.instructor, typed, asked);
+        return replyOrRedirect(pages.instructor, typed, asked);
       case `GET /${secret}/screen`:
-        return replyOrRedirect(PAGES.projector, typed, asked);
+        return replyOrRedirect(pages.projector, typed, asked);
       case `GET /${secret}/overview`:
         return json(await overview());
-      case `GET /${secret}/plan`:
+      case `GET /${secret}/stops`:
         return json(day.plan);
+      case `GET /${secret}/plan`:
+        return json(askForReload(day.plan));
       case `GET /${secret}/events`:
         return eventStream((send) =>
           day.watch(() => secret === current().secret && send(day.position)),
@@ -74,7 +79,7 @@ export function serveDesk({
         return json({});
       }
       case `POST /${secret}/games`:
-        return games.pass(await readJson()) ? json({}) : text(400, NO_POSITION);
+        return relay.pass(await readJson()) ? json({}) : text(400, NO_POSITION);
       case `POST /${secret}/code`:
         return json(await reviewShownCode(room, await readId()));
       case `POST /${secret}/helped`:

@@ -5,6 +5,10 @@ import type { Classroom, ClassTally, Seat } from './seat.ts';
 
 /** The room as a whole. Nobody can be recognised in it, so it's for everybody. */
 export interface Overview extends ClassTally {
+  /** The stamp of the room's build. A window with another one reloads. */
+  readonly build: string;
+  /** People get a hand-out, so other screens get neither the slides nor the code that the instructor types. */
+  readonly hidesSolutions: boolean;
   /** Where people come in, without `http://`. */
   readonly address: string;
   /** The score, while the room plays "Catch the bugs" for this exercise. */
@@ -41,6 +45,8 @@ export interface ContestScore {
 export interface Desk extends Overview, Classroom {
   /** The address of the projector's page whose keys steer the day. */
   readonly screen: string;
+  /** The number of public screens that are connected. */
+  readonly otherScreens: number;
   /** Whether there's anything that beginning the day again would forget. */
   readonly hasBegun: boolean;
   /** The open collection, and the command that grades it. */

@@ -13,7 +13,7 @@ import { pageStyle } from '../../workspace/build/page-style.ts';
 import { ICONS, SITE_LOGO } from '../../web/icons.ts';
 import { withProgress } from '../../base/progress.js';
 
-const page = (name: string, body: string) =>
+const page = (name: string, stamp: string, body: string) =>
   asset(
     'text/html',
     `<!doctype html>
@@ -24,23 +24,28 @@ const page = (name: string, body: string) =>
 <title>The kata: ${name}</title>
 <link rel="icon" href="data:,">
 <link rel="stylesheet" href="/style.css">
-<body id="${name}">
+<body id="${name}" data-build="${stamp}">
+<p id="outdated" role="alert"></p>
 ${body}
 <script type="module" src="/${name}.js"></script>
 `,
     true,
   );
 
-/** The pages of a room. Their scripts, in `browser/`, fill them. */
-export const PAGES = {
+export type RoomPages = ReturnType<typeof writePages>;
+
+/** The pages of a room, with the stamp of its build. Their scripts, in `browser/`, fill them. */
+export const writePages = (stamp: string) => ({
   attendee: page(
     'attendee',
+    stamp,
     `<header><div id="bar"></div><p id="now"></p><time id="left"></time><strong id="status" role="status"></strong></header>
 <iframe id="kata" name="kata" title="The kata"></iframe>`,
   ),
-  projector: page('projector', '<main id="stage"></main><p id="again" role="alert"></p>'),
+  projector: page('projector', stamp, '<main id="stage"></main><p id="again" role="alert"></p>'),
   instructor: page(
     'instructor',
+    stamp,
     `<header class="site-bar">
 <p id="pace"></p>
 <h1 class="site-name">${SITE_LOGO.text}<span id="chapter">The room is opening</span></h1>
@@ -53,6 +58,7 @@ export const PAGES = {
 <div id="desk">
 <main id="middle" tabindex="0">
 <p id="blank" role="status"></p>
+<p id="other-screens" role="status"></p>
 <div id="clock" hidden>
 <time id="left"></time><p id="until"></p>
 <button type="button" id="less">− 1 min</button><button type="button" id="more">+ 1 min</button>
@@ -94,14 +100,14 @@ export const PAGES = {
 <p class="answers"><button type="button" id="keep-apart" class="button">Cancel</button><button type="button" id="join-entries" class="button primary">Merge</button></p>
 </dialog>`,
   ),
-};
+});
 
 /**
  * The files that each build makes, in the order in which people need them. The kata's pages may run people's code, but
  * can't reach any server.
  */
 const FILES: Readonly<Record<Pages, readonly string[]>> = {
-  scripts: Object.keys(PAGES).map((name) => `${name}.js`),
+  scripts: ['attendee.js', 'projector.js', 'instructor.js'],
   kata: ['playground.html', 'playground-types.js', 'catch.html', 'outages.html'],
   decks: ['index.html', 'slides.js', 'slides.css'],
 };

@@ -78,6 +78,8 @@ export interface LatestRun extends Pick<RoomReport, 'verdicts' | 'points'> {
 
 /** What the room answers. */
 export interface RoomAnswer {
+  /** The stamp of the room's build. A browser with another one reloads. */
+  readonly build?: string | undefined;
   /** The exercise that everybody does now, or whose bugs they catch, and the seconds left once its clock has started. */
   readonly task?:
     | {

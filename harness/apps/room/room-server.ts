@@ -1,6 +1,6 @@
 // The routes of `npm run room`. The public server takes the attendees' reports and files, and serves their page and the
 // projector's. A second server, in desk-server.ts, is the instructor's. Both share the place in the agenda in a `Day`,
-// and the class: its secret paths, its people in a `Room`, its `Collector`, its `Contests` and its `GameRelay`.
+// and the class: its secret paths, its people in a `Room`, its `Collector`, its `Contests` and its `ScreenRelay`.
 import { relative } from 'node:path';
 import type { Desk, Overview } from './overview.ts';
 import { type RoomAnswer } from './report.ts';
@@ -9,18 +9,19 @@ import { course } from '../../workspace/exercises/course.ts';
 import { quotePath } from '../../workspace/terminal/quote-path.ts';
 import { HERE } from '../../workspace/system/localhost.ts';
 import { asRouted } from './address.ts';
+import { stampBuild } from './build-stamp.ts';
 import { Collector } from './collector.ts';
 import { Contests } from './contests.ts';
 import type { Day } from './day/day.ts';
 import { serveDesk } from './desk-server.ts';
-import { GameRelay } from './game-relay.ts';
 import { eventStream, json, replyOrRedirect, type HttpReply, serveHttp, text } from './http.ts';
 import type { KataFiles } from './kata-files.ts';
-import { buildAssets, isForDecks, PAGES } from './pages.ts';
+import { buildAssets, isForDecks, writePages } from './pages.ts';
 import { Names } from './names.ts';
 import { newSecrets, type RoomAddress, type RoomSecrets } from './place.ts';
 import { readHandedIn, readKey, readReport } from './read-report.ts';
 import { type Person, Room } from './room.ts';
+import { ScreenRelay } from './screen-relay.ts';
 import { stuckTogether } from './stuck-together.ts';
 import { workingDirectory } from '../../workspace/exercises/typed-path.ts';
 import { LIMITS } from '../../teaching/attempt/limits.ts';
@@ -51,6 +52,8 @@ export interface RoomOptions extends RoomAddress {
   readonly kata?: KataFiles | undefined;
   /** For tests: the folder that gets a folder for each collection. */
   readonly folder?: string;
+  /** For tests: the stamp of the build, in place of `stampBuild`'s. */
+  readonly build?: string;
   /** Is told the new secrets when the instructor has begun the day again. */
   readonly onNewSecrets?: (secrets: RoomSecrets) => void;
   /** Is called whenever somebody's report has arrived. */
@@ -71,6 +74,7 @@ export async function serveRoom({
   handOut,
   kata,
   folder,
+  build = stampBuild(handOut),
   onNewSecrets,
   onReport,
   ...secrets
@@ -78,6 +82,8 @@ export async function serveRoom({
   const { modules } = course(handOut);
   // People may work on an exercise that isn't in the course.
   const others = exercises().filter(({ id }) => !modules.some((each) => each.id === id));
+  const pages = writePages(build);
+  const hidesSolutions = handOut !== undefined || !hasSolutions();
   const newClass = ({ word, secret }: RoomSecrets) => {
     const names = new Names(day.decided.names, (all) => day.decide({ names: all }));
     const room = new Room([...modules, ...others], day, names, {
@@ -85,7 +91,8 @@ export async function serveRoom({
       store: (progress) => day.decide({ progress }),
     });
     const [collector, contests] = [new Collector(day, room, folder), new Contests(day, room)];
-    return { word, secret, room, collector, contests, games: new GameRelay(day.plan) };
+    const relay = new ScreenRelay(day.plan, hidesSolutions);
+    return { word, secret, room, collector, contests, relay };
   };
   let current = newClass(secrets);
 
@@ -93,14 +100,14 @@ export async function serveRoom({
     address,
     port === undefined ? [ports[0], 0] : [port],
     async (typed, body) => {
-      const { word, room, contests, games } = current;
+      const { word, room, contests, relay } = current;
       const asked = asRouted(typed, word);
-      if (asked === `GET /${word}`) return replyOrRedirect(PAGES.attendee, typed, asked);
-      if (asked === `GET /${word}/screen`) return replyOrRedirect(PAGES.projector, typed, asked);
+      if (asked === `GET /${word}`) return replyOrRedirect(pages.attendee, typed, asked);
+      if (asked === `GET /${word}/screen`) return replyOrRedirect(pages.projector, typed, asked);
       if (asked === `GET /${word}/overview`) return json(await overview());
       if (asked === `GET /${word}/events`)
         return eventStream((send) => day.watch(() => word === current.word && send(day.projected)));
-      if (asked === `GET /${word}/games`) return eventStream((send) => games.watch(send));
+      if (asked === `GET /${word}/games`) return eventStream((send) => relay.watch(send));
       if (asked === `GET /${word}/now`) return json(describeNow());
       if (asked === `POST /${word}`) return report(current, await body(LIMITS.reportBytes));
       if (asked === `POST /${word}/files`)
@@ -127,7 +134,8 @@ export async function serveRoom({
 
   async function overview(): Promise<Overview> {
     const { room, contests } = current;
-    return { ...room.tally(), address: entrance(), contest: await contests.standing() };
+    const contest = await contests.standing();
+    return { ...room.tally(), build, hidesSolutions, address: entrance(), contest };
   }
 
   /** What the class is doing. People may know that before they join. */
@@ -146,7 +154,7 @@ export async function serveRoom({
     const [page] = [day.stop, timer?.stop].flatMap((stop) =>
       stop?.shown.kind === 'page' ? stop.shown.path : [],
     );
-    return { task, page, restSeconds, collects: false };
+    return { build, task, page, restSeconds, collects: false };
   }
 
   function report({ room, collector }: typeof current, sent: string): HttpReply {
@@ -185,11 +193,12 @@ export async function serveRoom({
   }
 
   async function deskOverview(): Promise<Desk> {
-    const { room, collector } = current;
+    const { room, collector, relay } = current;
     const { attempts } = collector;
     return {
       ...(await overview()),
       screen: `${privately()}/screen`,
+      otherScreens: relay.screenCount,
       hasBegun: day.hasBegun,
       people: room.seats(),
       common: await stuckTogether(room),
@@ -212,6 +221,7 @@ export async function serveRoom({
   const desk = await serveDesk({
     port: ports[1],
     day,
+    pages,
     current: () => current,
     beginAgain,
     overview: deskOverview,

@@ -1,41 +1,32 @@
-// Blanks the projector from either of the instructor's windows. Only the projector's window knows whether it's blank,
-// and the instructor's page repeats what it hears, so that it never calls a projector blank that isn't.
-import { roomPath } from './follow.ts';
+// Blanks the projector and the other screens, from either of the instructor's windows. The shared value names what was
+// shown at that moment, so going on ends the blanking, even for a window that's only opened later.
+import type { Projected } from '../overview.ts';
+import { BLANKED } from '../screen-relay.ts';
+import { shared } from './shared-values.ts';
 
-/** The instructor's page sends the first two, and the projector answers with the others. */
-type BlankingNews = 'toggle' | 'ask' | 'blank' | 'shown';
+export class Blanking {
+  readonly #draw: (isBlank: boolean) => void;
+  /** What this window shows, as JSON. */
+  #place: string | undefined;
 
-export interface ProjectorBlanking {
-  toggle(): void;
-  end(): void;
-}
+  constructor(draw: (isBlank: boolean) => void) {
+    this.#draw = draw;
+    shared.watch(() => draw(this.#isBlank));
+  }
 
-/** For the projector's window. */
-export function offerBlanking(): ProjectorBlanking {
-  const { classList } = document.body;
-  const setBlank = (isBlank: boolean) =>
-    tell(classList.toggle('black', isBlank) ? 'blank' : 'shown');
-  const toggle = () => setBlank(!classList.contains('black'));
-  const end = () => void (classList.contains('black') && setBlank(false));
-  const tell = connect((news) => {
-    if (news === 'toggle') toggle();
-    if (news === 'ask' && classList.contains('black')) tell('blank');
-  });
-  addEventListener('pagehide', end);
-  return { toggle, end };
-}
+  /** Has to be told whatever the window shows. */
+  moveTo(shown: Projected['shown'], fragment: Projected['fragment']): void {
+    this.#place = JSON.stringify([shown, fragment]);
+    // Otherwise Back would blank the projector again.
+    if (!this.#isBlank) shared.set(BLANKED, '');
+    this.#draw(this.#isBlank);
+  }
 
-/** For the instructor's page. Returns the function that blanks the projector, or shows it again. */
-export function followBlanking(show: (isBlank: boolean) => void): () => void {
-  const tell = connect((news) => {
-    if (news === 'blank' || news === 'shown') show(news === 'blank');
-  });
-  tell('ask');
-  return () => tell('toggle');
-}
+  toggle(): void {
+    shared.set(BLANKED, this.#isBlank ? '' : (this.#place ?? ''));
+  }
 
-function connect(hear: (news: BlankingNews) => void): (news: BlankingNews) => void {
-  const channel = new BroadcastChannel(`${roomPath()}/blanking`);
-  channel.addEventListener('message', ({ data }) => hear(data as BlankingNews));
-  return (news) => channel.postMessage(news);
+  get #isBlank(): boolean {
+    return shared.get(BLANKED) === this.#place;
+  }
 }

@@ -14,17 +14,17 @@ export interface DayScreen<View> {
 
 /**
  * Polls a URL every second, and passes each answer to `show`. While the server doesn't answer, `miss` is called
- * instead. Returns a function that polls at once, out of turn.
+ * instead, with whether the server is there but no longer has that address. Returns a function that polls at once, out of turn.
  */
 export function follow<Value>(
   url: string,
   show: (value: Value) => void,
-  miss = () => {},
+  miss: (isGone: boolean) => void,
 ): () => Promise<void> {
   const poll = async () => {
     const response = await fetch(url).catch(() => undefined);
     const value = response?.ok ? await response.json().catch(() => undefined) : undefined;
-    if (value === undefined) miss();
+    if (value === undefined) miss(response?.status === 404);
     else show(value as Value);
   };
   void poll();

@@ -2,13 +2,14 @@
 // clicker's keys. The public page only follows.
 import { element, fill } from '../../../web/dom.ts';
 import type { Overview, Projected } from '../overview.ts';
-import { offerBlanking } from './blanking.ts';
+import { Blanking } from './blanking.ts';
 import { listenToClicker } from './clicker.ts';
 import { follow, followProjection, mayLead } from './follow.ts';
 import { PAGE_SIZE, RoomStage } from './stage.ts';
 import { steer, type SteeringView } from './steering.ts';
+import { followUpdate } from './update.ts';
 
-const blanking = offerBlanking();
+const blanking = new Blanking((isBlank) => document.body.classList.toggle('black', isBlank));
 const onKey = listenToClicker((command) => {
   if (command === 'blank') blanking.toggle();
   if (command === 'full screen') document.documentElement.requestFullscreen().catch(() => {});
@@ -17,7 +18,7 @@ const onKey = listenToClicker((command) => {
 const stage = new RoomStage(element('stage'), { isPreview: false, onKey });
 const page = {
   show(...asked: Parameters<RoomStage['show']>) {
-    blanking.end();
+    blanking.moveTo(...asked);
     return stage.show(...asked);
   },
   draw({ clock, stop, isConfirming }: Projected & Partial<SteeringView>) {
@@ -32,8 +33,13 @@ const steering = mayLead() ? steer(page) : undefined;
 if (steering === undefined) followProjection(page);
 follow<Overview>(
   location.pathname.replace(/screen$/, 'overview'),
-  (overview) => stage.update({ overview, isLost: false }),
-  () => stage.update({ isLost: true }),
+  (overview) => {
+    if (followUpdate(overview.build, () => steering?.saveMoves())) return;
+    stage.update({ overview, isLost: false, isGone: false });
+  },
+  // Nobody should type an address that's dead.
+  (isGone) =>
+    stage.update(isGone ? { isGone, isLost: true, overview: undefined } : { isLost: true }),
 );
 window.addEventListener('resize', scalePages);
 scalePages();

@@ -1,11 +1,18 @@
 // Draws what the class sees into an element: the projector's whole window, or a preview on the instructor's page.
 // Everybody sees it, so it shows no names.
 import { type Html, html } from '../../../web/html.ts';
-import type { DeckPlace, RoomPlayer, SlideCountdown } from '../../../web/room-player.ts';
+import {
+  type DeckPlace,
+  LAB_EVENT,
+  type RoomPlayer,
+  type SlideCountdown,
+} from '../../../web/room-player.ts';
 import type { Overview, RoomClock, SlideFragment } from '../overview.ts';
 import type { Projection } from '../plan/stop.ts';
 import { shareOfGreen } from '../seat.ts';
 import { clock } from './clock.ts';
+import { mayLead } from './follow.ts';
+import { shared } from './shared-values.ts';
 import {
   drawArrivalCard,
   drawBreakCard,
@@ -16,6 +23,7 @@ import {
 import { forwardKeys } from './stage/forward-keys.ts';
 import { StageFrame } from './stage/frame.ts';
 import { isGamePath } from './stage/game-mirror.ts';
+import { SCREEN_GAPS, type ScreenGap } from './stage/screen-gaps.ts';
 
 export interface RoomStageOptions {
   /** A preview takes no focus, and only names a page of the kata instead of running it. */
@@ -32,6 +40,8 @@ export interface RoomStageStatus {
   readonly clock?: RoomClock | undefined;
   /** The room's server doesn't answer. */
   readonly isLost?: boolean | undefined;
+  /** The server answers, but the day has begun again at other addresses. */
+  readonly isGone?: boolean | undefined;
 }
 
 export class RoomStage {
@@ -50,6 +60,8 @@ export class RoomStage {
   #turned = Promise.resolve(0);
   #slideError: string | undefined;
   #markup = '';
+  /** The values that this stage has shared last, by their names. */
+  readonly #told = new Map<string, string>();
 
   constructor(host: HTMLElement, options: RoomStageOptions) {
     this.#host = host;
@@ -63,6 +75,23 @@ export class RoomStage {
       ).observe(host);
     // The slides load before they're needed, because the room may be down by then.
     this.#deck = this.#addFrame('deck', '/index.html?room');
+    this.#deck.element.addEventListener('load', () =>
+      this.#deck.element.contentDocument?.addEventListener(LAB_EVENT, () => this.#draw()),
+    );
+    if (!mayLead()) shared.watch(() => this.#draw());
+  }
+
+  /** What a public screen misses of what the instructor can do here, if anything. */
+  get gap(): ScreenGap | undefined {
+    const shown = this.#shown;
+    const { hidesSolutions } = this.#status.overview ?? {};
+    if (shown.kind === 'slide' && hidesSolutions) return 'secret slides';
+    if (shown.kind === 'slide') return shared.get(OPEN_RUN) === '' ? undefined : 'whole run';
+    if (shown.kind !== 'page') return undefined;
+    const place = this.#frame?.hash || shown.path;
+    if (isGamePath(shown.path) && isGamePath(place)) return undefined;
+    if (!place.includes('/build')) return 'page';
+    return hidesSolutions ? 'secret code' : 'clicks';
   }
 
   /** Shows a projection with a number of its fragments revealed, and resolves with how many it has. */
@@ -75,7 +104,7 @@ export class RoomStage {
 
   /** Redraws the clock and the class's progress. What `status` leaves out stays as it was. */
   update(status: RoomStageStatus): void {
-    if (this.#status.isLost && status.isLost === false) this.#frame?.remindServer();
+    if (this.#status.isLost && status.isLost === false) shared.remindServer();
     this.#status = { ...this.#status, ...status };
     if (!this.#status.isLost && this.#frame?.retry()) void this.#open(this.#shown, this.#fragment);
     this.#draw();
@@ -142,7 +171,9 @@ export class RoomStage {
   }
 
   #draw(): void {
-    const excuse = this.#frame?.excuse ?? this.#slideError;
+    this.#shareSlide();
+    const { isGone, isLost } = this.#status;
+    const excuse = isGone ? NEW_ADDRESS : (this.#frame?.excuse ?? this.#slideError);
     const visible = excuse === undefined ? this.#frame : undefined;
     for (const { element } of [this.#deck, ...this.#pages.values()]) {
       const isHidden = element !== visible?.element;
@@ -158,17 +189,37 @@ export class RoomStage {
     const isCounting = this.#player?.countDown(countdown) ?? false;
     const card = visible ? undefined : drawCard(this.#shown, this.#status, excuse);
     const isApart = this.#options.isPreview && visible?.hasLeftGame;
+    const gap = visible && !mayLead() ? this.gap : undefined;
     const { text } = html`${card ? html`<div class="stage-card">${card}</div>` : ''}
     ${isCounting ? '' : drawMargin(this.#shown, this.#status)}
     ${isApart ? html`<p class="stage-apart">${APART}</p>` : ''}
-    ${this.#status.isLost ? html`<p class="stage-lost">No connection to the room</p>` : ''}`;
+    ${gap ? html`<p class="stage-apart" role="status">${SCREEN_GAPS[gap].screen}</p>` : ''}
+    ${isLost && !isGone ? html`<p class="stage-lost">No connection to the room</p>` : ''}`;
     // Redrawing would lose a click on a link, or the selected address.
     if (text !== this.#markup) this.#own.innerHTML = text;
     this.#markup = text;
   }
+
+  /** The instructor's windows say what has been done on the slide, and a public screen does the same. */
+  #shareSlide(): void {
+    const player = this.#player;
+    const { isPreview, mirrorsGames } = this.#options;
+    if (player === undefined || (isPreview && !mirrorsGames)) return;
+    if (!mayLead()) return player.showLabs(shared.get(LABS));
+    this.#tell(LABS, player.readLabs());
+    if (!isPreview) this.#tell(OPEN_RUN, player.hasOpenRun() ? 'yes' : '');
+  }
+
+  /** Only shares a change, because two windows that differ for a moment would otherwise keep contradicting each other. */
+  #tell(name: string, text: string): void {
+    if (this.#told.get(name) === text) return;
+    this.#told.set(name, text);
+    shared.set(name, text);
+  }
 }
 
 function drawCard(shown: Projection, status: RoomStageStatus, excuse?: string): Html | undefined {
+  if (status.isGone) return html`<h2 role="status">${NEW_ADDRESS}</h2>`;
   const { overview } = status;
   const ownClock = status.clock?.isHere ? status.clock : undefined;
   const countdown = describeCountdown(status);
@@ -224,5 +275,9 @@ function fileOf(path: string): string {
 export const PAGE_SIZE = { width: 1280, height: 720 };
 /** The projector opens a game first, because the class would wait longer if both windows loaded it at once. */
 const MIRROR_DELAY_MS = 1_000;
+/** The names of two shared values: the settings of the slide's labs, and whether the projector shows a scene's whole run. */
+const [LABS, OPEN_RUN] = ['labs', 'open run'];
+const NEW_ADDRESS =
+  'The room has other addresses now. Your instructor has the new one for this screen.';
 const APART = "Here the class only sees what you type. Click and scroll in the projector's window.";
 const RESTART = 'If you have edited the decks, start the room again and reload this window.';

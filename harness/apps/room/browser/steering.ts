@@ -6,6 +6,7 @@ import { type DayForecast, forecastDay } from '../day/forecast.ts';
 import { type DayMove, moveDay } from '../day/moves.ts';
 import { type DayPosition, findStop, plannedVisit, projectedAt, stopAt } from '../day/position.ts';
 import { isDayPosition } from '../day/read-position.ts';
+import { post } from '../member.ts';
 import type { Projected } from '../overview.ts';
 import type { DayPlan, DayStop } from '../plan/stop.ts';
 import { CLOCK_TICK_MS, type DayScreen, followEvents, roomPath } from './follow.ts';
@@ -109,6 +110,11 @@ export class Steering {
     this.#whenLoaded((day) => this.#move(day, { kind: 'start', startedAt }));
   }
 
+  /** Tells the server of the moves that were made while it was down, before this window forgets them. */
+  async saveMoves(): Promise<void> {
+    if (this.#day) await tellServer(this.#day.position);
+  }
+
   /** Takes both windows to the room's new secret path. */
   moveWindowsTo(newPath: string): void {
     this.#share({ newPath });
@@ -141,7 +147,7 @@ export class Steering {
       this.#draw();
     };
     const hear = (position: DayPosition) => {
-      fetched ??= fetch(`${roomPath()}/plan`).then((reply) => reply.json() as Promise<DayPlan>);
+      fetched ??= fetch(`${roomPath()}/stops`).then((reply) => reply.json() as Promise<DayPlan>);
       void fetched.then((plan) => this.#reconcile({ plan, position }), miss);
     };
     followEvents(`${roomPath()}/events`, hear, miss);
@@ -150,7 +156,7 @@ export class Steering {
   #reconcile({ plan, position }: SteeredDay): void {
     const own = this.#day?.position;
     const isAhead = isDayPosition(plan, own) && own.revision > position.revision;
-    if (isAhead) tellServer(own);
+    if (isAhead) void tellServer(own);
     this.#day = { plan, position: isAhead ? own : position };
     this.#isLost = false;
     this.#draw();
@@ -174,7 +180,7 @@ export class Steering {
 
   #move(day: SteeredDay, move: DayMove): void {
     const position = moveDay(day.plan, day.position, move, Date.now());
-    tellServer(position);
+    void tellServer(position);
     this.#share({ position, pending: {} });
   }
 
@@ -246,10 +252,8 @@ export class Steering {
 }
 
 /** A request that fails needs no retry, because the position is sent again when the server is heard to be behind. */
-function tellServer(position: DayPosition): void {
-  fetch(`${roomPath()}/position`, { method: 'POST', body: JSON.stringify(position) }).catch(
-    () => {},
-  );
+function tellServer(position: DayPosition): Promise<unknown> {
+  return post(`${roomPath()}/position`, position);
 }
 
 /** The time for the second press that ends a clock early. */

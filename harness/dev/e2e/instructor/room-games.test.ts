@@ -1,5 +1,5 @@
-// A room in several windows. The instructor's two show the same game or lab, a public screen follows the game,
-// and an attendee's tabs are one person.
+// A room in several windows. The instructor's two show the same game or lab, a public screen follows them,
+// an attendee's tabs are one person, and all windows reload after an update.
 import type { BrowserContext, FrameLocator, Locator, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { Day } from '../../../apps/room/day/day.ts';
@@ -13,28 +13,37 @@ import { lacksChromium, shareChromium } from '../pages/chromium.ts';
 describe.skipIf(lacksChromium)('a room in several windows', () => {
   const browser = shareChromium();
   const day = new Day(planDay({ agenda: 'one-day' }));
+  const place = { address: HERE, word: 'games', secret: newKey(), folder: makeTemporaryFolder() };
   let room: RoomServer;
   let laptop: BrowserContext;
   let desk: Page;
   let projector: Page;
   let screen: Page;
   let tabs: readonly Page[];
+  let carl: Page;
+  let withoutStorage: Page;
   beforeAll(async () => {
-    room = await serveRoom({
-      address: HERE,
-      word: 'games',
-      secret: newKey(),
-      ports: [0, 0],
-      day,
-      folder: makeTemporaryFolder(),
-    });
-    await room.buildPages();
+    await startRoom('first', [0, 0]);
     laptop = await browser.newContext({ reducedMotion: 'reduce' });
     [desk, projector] = [await laptop.newPage(), await laptop.newPage()];
     await Promise.all([desk.goto(room.desk), projector.goto(`${room.desk}/screen`)]);
     screen = await openScreen();
   });
   afterAll(() => room.close());
+
+  async function startRoom(build: string, ports = room.ports): Promise<void> {
+    room = await serveRoom({ ...place, ports, day, build });
+    await room.buildPages();
+  }
+
+  async function openAttendee(name: string): Promise<Page> {
+    const page = await (await browser.newContext({ reducedMotion: 'reduce' })).newPage();
+    await page.goto(room.room);
+    await page.getByRole('textbox').fill(name);
+    await button(page, 'Join').click();
+    await button(page, 'Leave').waitFor();
+    return page;
+  }
 
   /** Opens the public address in another browser, which shares no storage and no channel with the instructor's. */
   async function openScreen(): Promise<Page> {
@@ -63,7 +72,7 @@ describe.skipIf(lacksChromium)('a room in several windows', () => {
     await expectStatus([projector, desk, screen], 'Your move.');
   });
 
-  test("the instructor sees a game's end, a late screen and a reloaded projector have it, and that has the typed code", async () => {
+  test("the instructor sees a game's end, a late screen and a reloaded projector have it, and all have the typed code", async () => {
     await press(projector, 'Show me');
     await gameIn(desk).getByRole('heading', { name: "That's the outage" }).waitFor();
     await gameIn(screen).getByRole('heading', { name: "That's the outage" }).waitFor();
@@ -75,7 +84,10 @@ describe.skipIf(lacksChromium)('a room in several windows', () => {
     await press(desk, 'Now prevent it');
     await gameIn(desk).locator('.cm-content:visible').pressSequentially('/*typed*/');
     await gameIn(projector).getByText('/*typed*/').waitFor();
+    await gameIn(screen).getByText('/*typed*/').waitFor();
     await desk.getByText('the class only sees what you type').waitFor();
+    await desk.getByText('Other screens show what you type here, but not your clicks').waitFor();
+    await screen.getByText('This screen shows what is typed here, but no clicks').waitFor();
     await projector.reload();
     await gameIn(projector).getByText('/*typed*/').waitFor();
   });
@@ -86,17 +98,37 @@ describe.skipIf(lacksChromium)('a room in several windows', () => {
     expect(await desk.evaluate('document.activeElement.tagName')).toBe('BODY');
     await press(desk, 'Hint');
     await expectStatus([projector, desk, screen], 'Hint.');
-    await screen.context().close();
   });
 
-  test("a slide's lab works on the instructor's page, and leaves the keys to the clicker", async () => {
+  test('a public screen is blank with the projector, until the instructor goes on', async () => {
+    await desk.keyboard.press('b');
+    await screen.locator('body.black').waitFor();
+    await screen.reload();
+    await screen.locator('body.black').waitFor();
+    jumpToPage(/#07.*\/lab/);
+    await screen.locator('body:not(.black)').waitFor();
+  });
+
+  test("where a public screen can't follow, both it and the instructor are told", async () => {
+    await screen.getByText("This screen doesn't follow what the instructor does").waitFor();
+    await desk.getByText("Other screens don't follow what you do on this page.").waitFor();
+    const { id } = day.plan.stops.find((stop) => stop.id.includes('#winner-needs-more'))!;
+    day.move({ kind: 'jump', stop: id });
+    await slideIn(projector).getByRole('button', { name: 'whole run' }).click();
+    await screen.getByText('The instructor has opened the whole run').waitFor();
+    await desk.getByText("Other screens don't follow the whole run.").waitFor();
+  });
+
+  test("a slide's lab works on the instructor's page, reaches a public screen, and leaves the keys to the clicker", async () => {
     const { id } = day.plan.stops.find((stop) => stop.id.includes('#what-do-n1-and-n2-do'))!;
     day.move({ kind: 'jump', stop: id });
-    const slideIn = (window: Page) =>
-      window.frameLocator(':is(#shown, #stage) .stage-deck').locator('section.present');
     await slideIn(projector).getByRole('switch', { checked: false }).waitFor();
     await slideIn(desk).getByRole('switch').click();
-    await slideIn(projector).getByRole('switch', { checked: true }).waitFor();
+    for (const window of [projector, screen])
+      await slideIn(window).getByRole('switch', { checked: true }).waitFor();
+    await screen.reload();
+    await slideIn(screen).getByRole('switch', { checked: true }).waitFor();
+    expect(await desk.innerText('#other-screens')).toBe('');
     await desk.keyboard.press('Space');
     await projector.locator('body[data-stop] #stage[data-fragment="1"]').waitFor();
   });
@@ -148,14 +180,27 @@ describe.skipIf(lacksChromium)('a room in several windows', () => {
     for (const tab of tabs) await tab.getByText('has an older version of your code').waitFor();
 
     const name = '<i>Ana</i>/Ben (seat 3)';
+    await button(desk, 'Code').click();
     await button(second, 'Change name').click();
     await second.getByRole('textbox').fill(name);
     await second.keyboard.press('Enter');
     await first.getByText(`In the room as ${name}`).waitFor();
+    await desk.locator('#code').getByText(`The results come from ${name}'s laptop`).waitFor();
+    await button(desk, 'Close Esc').click();
     await desk.getByText(`Older version: ${name}.`).waitFor();
     await button(first, 'Hand in again').click();
     await desk.getByText('1 of 1 handed in.').waitFor();
     expect(await first.innerText('#status')).toBe('Your instructor has your code.');
+  });
+
+  test("in an outage, the instructor sees that outage's code", async () => {
+    const [first] = tabs as [Page];
+    await first.evaluate("void open('/outages.html#aws-dns/build', 'kata')");
+    await first.frameLocator('#kata').locator('.cm-content:visible', { hasText: 'dns' }).click();
+    await first.waitForResponse((reply) => !!reply.request().postData()?.includes('"outage":"aws'));
+    await button(desk, 'Code').click();
+    await desk.locator('#code').getByText('The outage aws-dns').waitFor();
+    await button(desk, 'Close Esc').click();
   });
 
   test('Helped lowers the hand in each tab, and who leaves in one has left in all', async () => {
@@ -181,7 +226,61 @@ describe.skipIf(lacksChromium)('a room in several windows', () => {
     await bob.getByText('Your instructor has your code.').waitFor();
     await desk.getByText('2 of 2 handed in.').waitFor();
     expect(await desk.innerText('#handed-in')).not.toContain('Missing');
-    await bob.context().close();
+    await bob.getByText('Please give your name').waitFor();
+    await bob.getByRole('textbox', { name: 'Your name' }).fill('Bob');
+    await bob.keyboard.press('Enter');
+    await bob.getByText('In the room as Bob').waitFor();
+    withoutStorage = bob;
+  });
+
+  test('the instructor merges somebody who has joined twice', async () => {
+    const ghost = await openAttendee('Carl');
+    await ghost.getByText('you have none to hand in').waitFor();
+    await ghost.context().close();
+    carl = await openAttendee('Carl');
+    await carl.getByText('In the room as Carl 2').waitFor();
+    await carl.evaluate("void open('/playground.html#00/build', 'kata')");
+    await editorIn(carl).pressSequentially('/*mine*/');
+    await button(carl, 'Hand in my code').click();
+    await desk.getByText('3 of 4 handed in.').waitFor();
+    await button(desk, 'Merge two entries').click();
+    await desk.getByLabel('whose name stays').selectOption('Carl 2 (here, has handed in)');
+    await button(desk, 'Merge').click();
+    await desk.getByText('Choose two different entries.').waitFor();
+    await desk.getByLabel('other entry').selectOption('Carl (here)');
+    await button(desk, 'Merge').click();
+    await desk.getByText('3 of 3 handed in.').waitFor();
+    await carl.dispatchEvent('body', 'online');
+    await carl.getByText('In the room as Carl', { exact: true }).waitFor();
+  });
+
+  test('after an update, each window reloads, unless that would lose code', async () => {
+    room.close();
+    await desk.getByText("The room doesn't answer").waitFor();
+    await desk.keyboard.press('PageUp');
+    await desk.locator('#shown[data-fragment="1"]').waitFor();
+    // Somebody who has just typed isn't interrupted.
+    await carl.evaluate('void (Date.now = () => new Date().getTime() + 60_000)');
+    await startRoom('second');
+    for (const page of [carl, withoutStorage]) await page.dispatchEvent('body', 'online');
+    for (const page of [desk, projector, screen, carl])
+      await page.locator('body[data-build=second]').waitFor();
+    await screen.locator('#stage[data-fragment="1"]').waitFor();
+    await editorIn(carl).getByText('/*mine*/').waitFor();
+    await carl.getByText('Your instructor has your code.').waitFor();
+    await withoutStorage.getByText("this browser hasn't saved your code").waitFor();
+    await withoutStorage.context().close();
+  });
+
+  test('a window that gets the old page again only reloads once', async () => {
+    await carl.route(room.room, async (route) => {
+      if (route.request().method() !== 'GET') return route.continue();
+      const response = await route.fetch();
+      await route.fulfill({ response, body: (await response.text()).replace('"second"', '"old"') });
+    });
+    await carl.reload();
+    await carl.getByText('your browser still gets the old page').waitFor();
+    await carl.context().close();
   });
 
   test('a day that begins again has no moves, and deletes what its rehearsal has stored', async () => {
@@ -193,11 +292,21 @@ describe.skipIf(lacksChromium)('a room in several windows', () => {
     jumpToPage(OUTAGE);
     await expectStatus([desk], 'Your move.');
     expect(await stored()).not.toContain('/*typed*/');
+    await screen.getByText('The room has other addresses now.').waitFor();
+    expect(await screen.innerText('body')).not.toContain('Join:');
   });
 });
 
 function gameIn(window: Page): FrameLocator {
   return window.frameLocator('.stage-page:not([inert])');
+}
+
+function slideIn(window: Page): Locator {
+  return window.frameLocator(':is(#shown, #stage) .stage-deck').locator('section.present');
+}
+
+function editorIn(attendee: Page): Locator {
+  return attendee.frameLocator('#kata').locator('.cm-content:visible').first();
 }
 
 function button(window: Page, name: string): Locator {

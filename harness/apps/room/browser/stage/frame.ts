@@ -38,8 +38,12 @@ export class StageFrame {
 
   /** Whether a link has led from the game to the editor or a lesson, whose controls aren't mirrored. */
   get hasLeftGame(): boolean {
-    const hash = this.element.contentDocument?.location?.hash ?? '';
-    return isGamePath(this.#path) && !isGamePath(hash);
+    return isGamePath(this.#path) && !isGamePath(this.hash);
+  }
+
+  /** Where the page is now. */
+  get hash(): string {
+    return this.element.contentDocument?.location?.hash ?? '';
   }
 
   /** Goes to another place in the same file, which needs no server. */
@@ -76,11 +80,6 @@ export class StageFrame {
         window.focus();
       }),
     );
-  }
-
-  /** Tells the server where this frame's game is. */
-  remindServer(): void {
-    this.#mirror?.remindServer();
   }
 
   markUnreachable(): void {

@@ -7,10 +7,8 @@ import {
   GAME_REPEAT_EVENT,
   GAME_SHOWN_EVENT,
 } from '../../../../web/game/game-events.ts';
-import { openProjectorStore } from '../../../../web/storage.ts';
-import type { GameNews } from '../../game-relay.ts';
-import { post } from '../../member.ts';
-import { followEvents, mayLead, roomPath } from '../follow.ts';
+import type { GameNews } from '../../screen-relay.ts';
+import { shared } from '../shared-values.ts';
 
 /** Whether a path of the day's plan opens "Break it", in an exercise or in an outage. */
 export function isGamePath(path: string): boolean {
@@ -22,22 +20,18 @@ export class GameMirror {
   isInUse = false;
   readonly #frame: HTMLIFrameElement;
   readonly #otherWindows: BroadcastChannel;
-  readonly #store: ReturnType<typeof openProjectorStore>;
   #path = '';
   /** News is followed in order, even if the game has to load or to finish a move first. */
   #followed = Promise.resolve();
-  /** Only one request is in flight at a time, so that no move can overtake another. */
-  #posted: Promise<unknown> = Promise.resolve();
-  #followsServer = false;
 
   /** Copies find each other by the frame's name. Browsers keep channels and storage within one host and port. */
   constructor(frame: HTMLIFrameElement) {
     this.#frame = frame;
-    this.#store = openProjectorStore(frame.name);
     this.#otherWindows = new BroadcastChannel(`${frame.name}, games`);
     this.#otherWindows.addEventListener('message', ({ data }: MessageEvent<GameNews>) =>
       this.#hear(data),
     );
+    shared.watchGames((news) => this.#hear(news));
     frame.addEventListener('load', () => this.#listen());
   }
 
@@ -45,24 +39,8 @@ export class GameMirror {
   open(path: string): string {
     this.#path = path;
     this.isInUse = false;
-    if (isGamePath(path) && !mayLead()) this.#followServer();
-    const hash = this.#store.get(path);
+    const hash = shared.store.get(path);
     return hash === undefined ? path : path.replace(/#.*/, () => hash);
-  }
-
-  /** Tells the server where the game is, because one that has started again doesn't know. */
-  remindServer(): void {
-    const hash = this.#store.get(this.#path);
-    if (hash !== undefined) this.#post({ path: this.#path, hash });
-  }
-
-  #followServer(): void {
-    if (this.#followsServer) return;
-    this.#followsServer = true;
-    followEvents<GameNews>(`${roomPath()}/games`, (news) => {
-      this.#store.set(news.path, news.hash);
-      if (!news.isResult) this.#hear(news);
-    });
   }
 
   #hear(news: GameNews): void {
@@ -91,17 +69,13 @@ export class GameMirror {
   #tell(news: Omit<GameNews, 'path'>): void {
     if (!this.#isPlayedHere) return;
     this.#otherWindows.postMessage({ ...news, path: this.#path });
-    this.#post({ ...news, path: this.#path });
+    shared.sendGame({ ...news, path: this.#path });
   }
 
   #keep(hash: string): void {
     if (!this.#isPlayedHere) return;
-    this.#store.set(this.#path, hash);
-    this.#post({ path: this.#path, hash, isResult: true });
-  }
-
-  #post(news: GameNews): void {
-    if (mayLead()) this.#posted = this.#posted.then(() => post(`${roomPath()}/games`, news));
+    shared.store.set(this.#path, hash);
+    shared.sendGame({ path: this.#path, hash, isResult: true });
   }
 
   async #follow({ path, hash, input }: GameNews): Promise<void> {
