@@ -227,6 +227,17 @@ describe('somebody who has joined twice, and is merged,', () => {
     expect(Object.values(readFiles()).toSorted()).toEqual(['const size = 1;', 'const size = 2;']);
   });
 
+  test("gets no second file for the other laptop's untouched stub", () => {
+    const stub = { [quorum.id]: unwrittenStub(quorum) };
+    handIn('Carl', stub);
+    handIn('Carl', second, again);
+    merge();
+    expect([Object.values(readFiles()), stateOf(stub)]).toEqual([
+      ['const size = 2;'],
+      'up to date',
+    ]);
+  });
+
   test('has one folder after a crash in the middle of the merge', async () => {
     handIn('Carl', first);
     handIn('Carl', second, again);

@@ -141,7 +141,7 @@ export class Attempts {
     mkdirSync(join(this.folder, known.folder), { recursive: true });
     for (const [id, code] of Object.entries(omit(files, startedOver))) {
       const task = this.#room.tasks.get(id);
-      if (task !== undefined) this.#write(pathOf(known, laptop, task), code);
+      if (task !== undefined) this.#keep(code, known, laptop, task);
     }
     this.#people.set(who, {
       ...known,
@@ -203,7 +203,7 @@ export class Attempts {
     for (const laptop of laptopsOf(from))
       for (const task of this.#room.tasks.values()) {
         const code = this.#read(pathOf(from, laptop, task));
-        if (code !== '') this.#write(pathOf(merged, laptop, task), code);
+        if (code !== '') this.#keep(code, merged, laptop, task);
       }
     this.#digests.delete(to.folder);
     const tooLong = [...new Set([from, to].flatMap((each) => each.tooLong ?? []))];
@@ -318,6 +318,14 @@ export class Attempts {
       name: isTaken ? `${name} (${prefix})` : name,
       folder: [prefix, ...(words ?? [])].join('-').slice(0, MAX_FOLDER_NAME),
     };
+  }
+
+  /** Saves a laptop's file, unless it's only a stub beside the first laptop's file, which `grade` would have to mention. */
+  #keep(code: string, entry: Collected, laptop: string, task: Exercise): void {
+    const [first = laptop] = laptopsOf(entry);
+    const isStart = this.#starts.get(task.id)?.includes(digestHandedInFile(code));
+    if (isStart && laptop !== first && this.#read(pathOf(entry, first, task)) !== '') return;
+    this.#write(pathOf(entry, laptop, task), code);
   }
 
   #read(name: string): string {

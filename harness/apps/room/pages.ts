@@ -74,8 +74,8 @@ export const writePages = (stamp: string) => ({
 <button type="button" id="back" class="button" aria-keyshortcuts="PageUp" title="Page Up or ←">Back</button>
 <button type="button" id="next" class="button primary" aria-keyshortcuts="PageDown" title="Page Down or →"><span id="action" aria-live="polite"></span>${ICONS.next.text}</button>
 </p>
-<div id="side" tabindex="0"><div id="trouble" role="alert"></div><div id="collected" role="status"></div><div id="hands"></div></div>
-<p id="rare"><button type="button" id="merge" hidden>Merge two entries</button><button type="button" id="begin-again" hidden>Begin the day again</button></p>
+<div id="side" tabindex="0"><div id="trouble" role="alert"></div><div id="collected" role="status"></div><div id="hands"></div><button type="button" id="merge" hidden>Merge two entries</button></div>
+<button type="button" id="begin-again" hidden>Begin the day again</button>
 </aside>
 <nav aria-label="Agenda">
 <label id="planned" hidden title="The delay counts from this time.">Planned start <input type="time" id="start"></label>

@@ -45,3 +45,18 @@ test.each([
   link.tell(resultOf('error', 0, story, kind));
   expect(tell.mock.lastCall?.[0]).toMatchObject({ verdicts: { counts }, points, story });
 });
+
+test("an outage's code is shown in place of the last exercise's, until that's tested again", () => {
+  onTestFinished(() => void vi.restoreAllMocks());
+  vi.spyOn(Member.prototype, 'reportSoon').mockReturnValue();
+  const tellRepair = vi.spyOn(Member.prototype, 'tellRepair');
+  const link = new RoomLink({ address: '', name: '', key: '' }, () => {});
+  link.tell({ ...resultOf('violated', 0, 'No addresses.'), exercise: findExercise('aws-dns') });
+  link.tell(resultOf('holds', 100));
+  const repair = {
+    outage: 'aws-dns',
+    code: expect.stringContaining('Dns'),
+    story: 'No addresses.',
+  };
+  expect(tellRepair.mock.calls).toEqual([[repair], [undefined]]);
+});

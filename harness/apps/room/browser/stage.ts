@@ -90,7 +90,8 @@ export class RoomStage {
     if (shown.kind !== 'page') return undefined;
     const place = this.#frame?.hash || shown.path;
     if (isGamePath(shown.path) && isGamePath(place)) return undefined;
-    if (!place.includes('/build')) return 'page';
+    // Typed code reaches the editor through the storage.
+    if (!place.includes('/build') || shared.store.hasUnsaved) return 'page';
     return hidesSolutions ? 'secret code' : 'clicks';
   }
 
@@ -191,7 +192,7 @@ export class RoomStage {
     const isApart = this.#options.isPreview && visible?.hasLeftGame;
     const gap = visible && !mayLead() ? this.gap : undefined;
     const { text } = html`${card ? html`<div class="stage-card">${card}</div>` : ''}
-    ${isCounting ? '' : drawMargin(this.#shown, this.#status)}
+    ${isCounting || isGone ? '' : drawMargin(this.#shown, this.#status)}
     ${isApart ? html`<p class="stage-apart">${APART}</p>` : ''}
     ${gap ? html`<p class="stage-apart" role="status">${SCREEN_GAPS[gap].screen}</p>` : ''}
     ${isLost && !isGone ? html`<p class="stage-lost">No connection to the room</p>` : ''}`;

@@ -316,9 +316,9 @@ describe.skipIf(lacksChromium || !hasTmux())('a workshop', () => {
     await lectern.jumpTo('00-majority-quorum/contest');
     await projector.getByText('Who catches most?').waitFor();
     const cleo = await open(`http://${await projector.locator('.stage-row b').innerText()}`);
-    await cleo.frameLocator('#kata').getByRole('button', { name: 'Show an example' }).click();
+    await cleo.frameLocator('#kata').getByRole('button', { name: 'anna asks all' }).click();
     await cleo.getByText(/^With \d+, your run leads on the projector!$/).waitFor();
-    await projector.getByText(/\d+ bugs with 2 rows/).waitFor();
+    await projector.getByText(/\d+ bugs with 1 row/).waitFor();
     expect.soft(await findBarriersInEachView(projector)).toEqual([]);
   });
 
