@@ -1,14 +1,12 @@
-import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { git, gitKnows } from '../../base/git.js';
 import { withProgress } from '../../base/progress.js';
 import { COURSE_FILE, HAND_OUT } from '../../base/hand-out-files.js';
 import { findPrivateHistory } from '../../base/private-data.js';
 import { UserError } from '../../base/user-error.js';
-import { savedText } from '../../teaching/attempt/saved-text.ts';
 import { ROOT } from '../system/paths.js';
 import { makeTemporaryFolder } from '../system/temporary-folder.ts';
-import { tryToGet } from '../system/try-to-get.ts';
 import { copy } from '../../base/platform/files.js';
 import { answerTo, type Phrases } from './answer-phrases.ts';
 import { giveAways } from './give-aways.ts';
@@ -20,6 +18,7 @@ import { visible } from '../terminal/visible.ts';
 import { needBlank } from './blank.ts';
 import { type Exercise, EXERCISE_FOLDER, exercises, outages } from './catalog.ts';
 import { course, type Module } from './course.ts';
+import { readTextIn, refuseCopies } from './solution-copies.ts';
 import { stubInGit, unwrittenStub } from './stub-in-git.ts';
 import { refuseCommittedLeaks, refuseLeaks } from './private-leaks.ts';
 
@@ -56,6 +55,7 @@ export async function handOut(folder: string, { reveal = false } = {}): Promise<
     modules.map((each) => [fileOf(each), each.isBlank ? needBlank(each) : stubInGit(each, AGAIN)]),
   );
   const before = existsSync(folder) && !isEmpty(folder) ? earlierIn(folder) : undefined;
+  const { included = [] } = taught;
   const committed = readLastCommit(stubs);
   const answers = exercises().map((each) =>
     answerTo(each, stubs.get(fileOf(each)) ?? unwrittenStub(each)),
@@ -63,13 +63,14 @@ export async function handOut(folder: string, { reveal = false } = {}): Promise<
   const choice = chooseFiles(committed, {
     taught: [...modules, ...outages()],
     untaught: exercises().filter((each) => !stubs.has(fileOf(each))),
-    included: taught.included ?? [],
+    included,
     answers,
   });
   // This comes before anything is written, because git would keep the answer in the hand-out's history.
+  const secret = choice.copies.filter(({ path }) => !(reveal && included.includes(path)));
+  refuseCopies(folder, secret, committed.read);
   if (!reveal) {
     const given = new Map(modules.map((each) => [each, phrasesOfCode(each, choice)]));
-    refuseCopies(folder, choice, committed);
     refuseGiveAways(folder, giveAways(given, answers, before?.exercises ?? []));
   }
   const goodRuns = await withProgress('Recording the runs to watch', async (update) => {
@@ -125,24 +126,8 @@ function readLastCommit(
   };
   const all = makeTemporaryFolder();
   checkOut(paths, all);
-  // A submodule or a link that leads nowhere has no text.
-  const read = (path: string) =>
-    stubs.get(path) ?? tryToGet(() => savedText(readFileSync(join(all, path)))) ?? '';
+  const read = (path: string) => stubs.get(path) ?? readTextIn(all, path);
   return { paths, read, checkOut };
-}
-
-/** A file with most of a solution can't just stay behind if an exercise needs it. One that people have already is no news. */
-function refuseCopies(folder: string, { copies }: Choice, { read }: Committed): void {
-  const isOut = (path: string) =>
-    tryToGet(() => savedText(readFileSync(join(folder, path)))) === read(path);
-  const copied = copies.find(({ path, neededBy }) => neededBy !== undefined && !isOut(path));
-  if (copied === undefined) return;
-  throw new UserError(
-    inLines(
-      `${copied.path} has most of the solution of ${copied.of}, and ${copied.neededBy} needs that file, so nothing was handed out.`,
-    ),
-    `take the solution out, and commit that. Or, ${ifNotSecret(folder)}`,
-  );
 }
 
 function refuseGiveAways(folder: string, leaks: readonly string[]): void {
@@ -151,12 +136,8 @@ function refuseGiveAways(folder: string, leaks: readonly string[]): void {
     inLines(
       `${leaks.join(' ')} So nothing was handed out. Leave such an exercise out of ${COURSE_FILE} until the other one has been handed in.`,
     ),
-    ifNotSecret(folder),
+    `if the answers needn't be secret any more, npm run update -- --hand-out ${formatPath(folder)} --reveal`,
   );
-}
-
-function ifNotSecret(folder: string): string {
-  return `if the answers needn't be secret any more, npm run update -- --hand-out ${formatPath(folder)} --reveal`;
 }
 
 function inLines(sentences: string): string {

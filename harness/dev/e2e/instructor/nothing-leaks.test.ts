@@ -277,12 +277,18 @@ test("a class's data in a hand-out's history stops the next one and the room, un
   expect(readFileSync(join(student, 'exercises', QUORUM), 'utf8')).toBe(right);
 });
 
-test('a copy of a solution that the tests import stops the hand-out', () => {
+test('a copy of a solution that the tests import stops the hand-out and the page, until it is revealed by name', () => {
   const tests = `exercises/${QUORUM.replace('.ts', '.test.ts')}`;
+  const copy = 'exercises/00-majority-quorum/checks/reference.ts';
   write(tests, `import './checks/reference';\n${read(tests)}`);
   commitFiles(root);
-  expect(lecturer.spawned(['update', '--hand-out', handOut]).said).toContain(
-    `checks/reference.ts has most of the solution of 00, and ${tests} needs that file, so nothing was handed out.`,
-  );
+  const reveal = ['update', '--hand-out', handOut, '--reveal'];
+  for (const args of [reveal, ['playground']])
+    expect(lecturer.spawned(args).said).toContain(
+      `${copy} has most of the solution of 00, and ${tests} needs that file`,
+    );
   expect(markersIn(objectsIn(handOut))).toEqual([]);
+  write('exercises/course.txt', `00\ninclude=${copy}`);
+  run(...reveal);
+  expect(markersIn(objectsIn(handOut))).toEqual([SOLUTION]);
 });
