@@ -299,8 +299,8 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
       await projector.evaluate(`reveal.slide(${await page.evaluate('reveal.getIndices().h')})`);
       await projector.keyboard.press('PageDown');
       const shownLab = projector.locator('section.present live-lab');
-      await shownLab.locator(`${LINK} g`).click();
-      await shownLab.locator(`${LINK}[aria-checked="true"]`).waitFor();
+      // This stop has cut the link, and the click mends it.
+      await shownLab.locator(`${LINK}[aria-checked="true"] g`).click();
       const [speaker] = await Promise.all([
         projector.waitForEvent('popup'),
         projector.keyboard.press('s'),
@@ -310,7 +310,7 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
         .locator('section.present live-lab');
       const STOPS = '.fragment.visible';
       await copy.locator(STOPS).waitFor({ state: 'attached' });
-      await copy.locator(`${LINK}[aria-checked="true"]`).waitFor();
+      await copy.locator(`${LINK}[aria-checked="false"]`).waitFor();
       // The speaker view holds its news back for half a second. A message of our own then arrives after them.
       await context.clock.runFor(1_000);
       await projector.evaluate(`addEventListener('message', ({ data }) => (window.last = data))`);
