@@ -20,7 +20,7 @@ export function isOwnWork({ stub, blank }: DraftExercise, text: string): boolean
 }
 
 /** One text has taken the place of another as the visitor's code. */
-export interface Replacement {
+export interface DraftReplacement {
   readonly before: string;
   readonly text: string;
 }
@@ -31,7 +31,7 @@ export class Drafts {
   /** For each exercise, the saved text that this tab's typing continues. Any other saved text is from another tab. */
   readonly #bases = new Map<string, string>();
   /** For each exercise, what this tab has replaced last, until the editor asks for it. */
-  readonly #replacements = new Map<string, Replacement>();
+  readonly #replacements = new Map<string, DraftReplacement>();
   /** The exercises whose code has been replaced since their last score. That code may be a version without points. */
   readonly #unscored = new Set<string>();
 
@@ -99,7 +99,7 @@ export class Drafts {
   }
 
   /** What this tab has replaced since the last call. Any other change to the stored code, except typing, is another tab's. */
-  takeReplacement({ id }: DraftExercise): Replacement | undefined {
+  takeReplacement({ id }: DraftExercise): DraftReplacement | undefined {
     const replacement = this.#replacements.get(id);
     this.#replacements.delete(id);
     return replacement;
