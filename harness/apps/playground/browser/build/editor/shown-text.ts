@@ -8,6 +8,7 @@ import {
   type Extension,
   type TransactionSpec,
 } from '@codemirror/state';
+import { isProjected } from '../../../../../web/storage.ts';
 import type { DraftExercise, Drafts } from '../../work/drafts.ts';
 
 export type EditedFile = DraftExercise & { readonly file: string };
@@ -91,6 +92,8 @@ export class ShownText {
       changes: { from, to: now.length - same, insert },
       // The old selection would be stretched over the new text, and the next key would delete all of that.
       selection: { anchor: from },
+      // A projector or another screen follows typing from a different window, and nobody is there to scroll.
+      scrollIntoView: isProjected,
       annotations: [isolateHistory.of('full'), ...annotations],
     });
   }
