@@ -171,6 +171,7 @@ test.for([
   const list = readRoster(saveSample('list.csv', text));
   const ownersOf = (name: string) =>
     new RosterIndex(list).ownersOf({ way: ['class', name], attempts: [] });
+  expect(list.students).toHaveLength(2);
   expect(['ada-lee', 'bob-kim'].flatMap(ownersOf)).toEqual(
     list.students.map((student) => ({ students: [student] })),
   );

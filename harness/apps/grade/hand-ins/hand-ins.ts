@@ -7,6 +7,7 @@ import { areResults, type GradingJob } from '../job.ts';
 import { joinResults, type Results } from '../parts.ts';
 import { formatsIn } from '../reports/formats.ts';
 import { type Checkout, checkoutsAmong, type FoundCheckouts } from './checkouts.ts';
+import { UNKNOWN_CODE_PAGE } from './guessed-names.ts';
 
 export interface HandIns {
   /** Those to judge. None for this checkout, or for saved results. */
@@ -25,12 +26,17 @@ export async function findHandIns({
   roster,
   decisions,
   list,
+  say,
 }: GradingJob): Promise<HandIns> {
   const earlier = areResults(typed) ? joinResults(typed) : undefined;
   const isOneUpload = options.gradescope !== undefined && typed.length === 1 && !earlier && !roster;
   const found = await (earlier
     ? checkoutsAmong([])
     : checkoutsAmong(typed, roster, { ...decisions, isOneUpload }));
+  // An assignment only lists such sentences on the instructor's page, but its table may show the guessed names.
+  if (decisions.table)
+    for (const sentence of found.leftOut.filter((it) => it.endsWith(`, ${UNKNOWN_CODE_PAGE}.`)))
+      say(sentence);
   const isForOne = formatsIn(options).length > 0;
   // A copy that somebody keeps in their checkout is no second person.
   const isOneCheckout = typed.length === 1 && found.checkouts[0]?.checkout === typed[0];
