@@ -5,7 +5,7 @@ import { etcdVersion } from '../../apps/live/real/etcd.ts';
 import { findPrograms } from '../../library/postgres/real/server.ts';
 import { sandbox } from '../../workspace/runner/sandbox.ts';
 import { findChromium } from '../../workspace/system/find-chromium.ts';
-import { hasAllReleases, hasEtcdctl, hasRedis, hasTmux } from './installed.ts';
+import { hasAllReleases, hasEtcdctl, hasIproute, hasRedis, hasTmux } from './installed.ts';
 
 /** For each program: what finds it, and how to get it. */
 const NEEDED = {
@@ -21,6 +21,7 @@ const NEEDED = {
     async () => (await sandbox()).execPath === 'bwrap',
     `${onLinux('bubblewrap')}, and allow user namespaces`,
   ],
+  iproute2: [hasIproute, onLinux('iproute2')],
   'Berkeley DB': [pythonWithBerkeleyDb, onLinux('python3-bsddb3')],
   "git's history": [hasAllReleases, 'git fetch --unshallow, or git clone in place of a ZIP'],
 } as const;
