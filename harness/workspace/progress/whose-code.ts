@@ -39,7 +39,7 @@ export function whoseCode({
 }
 
 /** Whether code is an exercise's blank class, or its stub as this or an earlier release has it. */
-export function isUntouched(exercise: Exercise, code: string): boolean {
+export function isStubOrBlank(exercise: Exercise, code: string): boolean {
   // Attempts get committed, too, but those have a step that's written.
   const earlier = committedVersionsOf(exercise.stub).filter(
     (text) => !writtenSteps(text, exercise.steps).some(Boolean),
