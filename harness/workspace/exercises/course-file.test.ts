@@ -39,6 +39,10 @@ test.each([
   ['cap=101', 'line 1: cap has to be a whole number from 0 to 100'],
   ['cap=1\ncap=2', 'line 2: there is a cap already.'],
   ['01 weight=1 weight=2', 'line 1: it says weight twice.'],
+  [
+    '00 weight=0\n01 weight=50%\n02 weight=50 %\n05',
+    'line 4: give every weight in percent, or none.',
+  ],
   ['include=', 'line 1: include needs one file or folder'],
   ['include=.', 'line 1: include needs one file or folder'],
   ['include=../notes.md', 'line 1: include needs one file or folder'],

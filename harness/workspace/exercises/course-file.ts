@@ -27,6 +27,7 @@ export function readCourse(text: string, all: readonly Exercise[]): CourseFile {
   const entries: Entry[] = [];
   const included: string[] = [];
   let cap: number | undefined;
+  let countsInPercent: boolean | undefined;
   for (const [i, line] of text.split('\n').entries()) {
     const wrong = (why: string) =>
       new UserError(visible(`${COURSE_FILE}, line ${i + 1}: ${why}.`), NEXT);
@@ -52,6 +53,12 @@ export function readCourse(text: string, all: readonly Exercise[]): CourseFile {
     // Words of its own title may follow the number. Any other word may be a second exercise, or a mistyped key.
     const words = more.filter((word) => word !== 'blank' && !isWordOfTitle(word, exercise));
     const settings = settingsIn(words, ['minutes', 'weight'], wrong);
+    if (settings.weight !== 0) {
+      // Beside a plain weight of 1, a weight of 50 % would count 50 times.
+      const isPercent = WEIGHT_IN_PERCENT.test(line);
+      countsInPercent ??= isPercent;
+      if (isPercent !== countsInPercent) throw wrong('give every weight in percent, or none');
+    }
     entries.push({ exercise, ...settings, ...(isBlank && { isBlank }) });
   }
   return { entries, cap, included };
@@ -113,6 +120,7 @@ function settingsIn<Key extends keyof typeof VALUES>(
 /** `05:`, and a folder as a shell completes it: `exercises/05-single-value-paxos/`. */
 const EXERCISE_FIRST = /^\s*(?:\.[\\/])?(?:exercises[\\/])?(\d[^\s\\/:=]*)[\\/]?\s*:?/;
 const INCLUDE = /^\s*include\b\s*[=:]?(.*)/i;
+const WEIGHT_IN_PERCENT = /^[^#]*weight\s*[:=]\s*[\d.,]+\s*%/i;
 const VALUES = {
   minutes: [/^[1-9]\d{0,3}$/, 'a whole number from 1 to 9999'],
   weight: [/^(\d{1,8}|\d{0,4}\.\d+)$/, 'a number of at least 0'],
