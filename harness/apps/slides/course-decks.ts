@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import type { Plugin } from 'vite';
-import { answerTo } from '../../workspace/exercises/answer-phrases.ts';
+import { readAnswer } from '../../workspace/exercises/answer-phrases.ts';
 import { exercises } from '../../workspace/exercises/catalog.ts';
 import { unwrittenStub } from '../../workspace/exercises/stub-in-git.ts';
 import { deckNames, deckNamesFor, deckText } from './deck-files.ts';
@@ -43,7 +43,7 @@ export function courseDecks(handOut?: string): Plugin {
 
 function decksFor(handOut: string | undefined): readonly (readonly [string, string])[] {
   if (handOut === undefined) return deckNames().map((name) => [name, deckText(name)]);
-  const answers = exercises().map((each) => answerTo(each, unwrittenStub(each)));
+  const answers = exercises().map((each) => readAnswer(each, unwrittenStub(each)));
   return deckNamesFor(handOut).map((name) => [name, studentsDeck(deckText(name), answers)]);
 }
 

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { answerTo } from '../../workspace/exercises/answer-phrases.ts';
+import { readAnswer } from '../../workspace/exercises/answer-phrases.ts';
 import { findExercise } from '../../workspace/exercises/catalog.ts';
 import { unwrittenStub } from '../../workspace/exercises/stub-in-git.ts';
 import { deck } from './deck.ts';
@@ -9,7 +9,7 @@ import { studentsDeck } from './students-deck.ts';
 const clock = findExercise('01-lamport-clock');
 
 function shownOf(...slides: readonly string[]): readonly string[] {
-  const text = studentsDeck(slides.join('\n---\n'), [answerTo(clock, unwrittenStub(clock))]);
+  const text = studentsDeck(slides.join('\n---\n'), [readAnswer(clock, unwrittenStub(clock))]);
   return deck(text).slides.map((slide) => `${slide.text}${slide.notes ?? ''}`.trim());
 }
 

@@ -11,8 +11,8 @@ test.runIf(isAll && hasAllReleases())(
   'each file of the kata is either for students or for instructors',
   () => {
     const paths = git(ROOT, ['ls-files', '-z']).split('\0').filter(Boolean);
-    const wishes = { taught: exercisesAndOutages(), untaught: [], included: [], answers: [] };
-    const { unknown } = chooseFiles({ paths, read }, wishes);
+    const plan = { taught: exercisesAndOutages(), untaught: [], included: [], answers: [] };
+    const { unknown } = chooseFiles({ paths, read }, plan);
     expect(unknown, 'Add these to a list in harness/base/hand-out-files.js').toEqual([]);
   },
 );

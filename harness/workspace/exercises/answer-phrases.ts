@@ -14,7 +14,7 @@ export interface Answer {
 }
 
 /** Without a solution, the answer has no phrases, and no text has a part of it. */
-export function answerTo(exercise: Exercise, stub: string): Answer {
+export function readAnswer(exercise: Exercise, stub: string): Answer {
   const solution = existsSync(exercise.solution) ? readFileSync(exercise.solution, 'utf8') : '';
   const whole = phrasesIn(solution);
   return { exercise, whole, written: whole.difference(phrasesIn(stub)) };

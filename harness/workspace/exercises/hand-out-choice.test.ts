@@ -1,12 +1,12 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { answerTo } from './answer-phrases.ts';
+import { readAnswer } from './answer-phrases.ts';
 import { findExercise } from './catalog.ts';
 import { chooseFiles } from './hand-out-choice.ts';
 import { unwrittenStub } from './stub-in-git.ts';
 
 const [quorum, clock] = [findExercise('00-majority-quorum'), findExercise('01-lamport-clock')];
-const answers = [quorum, clock].map((each) => answerTo(each, unwrittenStub(each)));
+const answers = [quorum, clock].map((each) => readAnswer(each, unwrittenStub(each)));
 const solution = readFileSync(quorum.solution, 'utf8');
 const OWN = clock.folder;
 const [LESSON, TESTS] = [`${OWN}/README.md`, `${OWN}/lamport-clock.test.ts`];

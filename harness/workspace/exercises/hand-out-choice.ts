@@ -21,7 +21,7 @@ export interface Committed {
   read(path: string): string;
 }
 
-export interface Wishes {
+export interface HandOutPlan {
   /** The exercises and outages that people get. */
   readonly taught: readonly Exercise[];
   /** The other exercises, which stay behind without a word. */
@@ -48,9 +48,9 @@ export interface SolutionCopy {
 }
 
 /** @throws UserError if the course file names a file that can't go, or if a file that would go has private data */
-export function chooseFiles(committed: Committed, wishes: Wishes): Choice {
+export function chooseFiles(committed: Committed, plan: HandOutPlan): Choice {
   const { paths, read } = committed;
-  const { taught, untaught, included, answers } = wishes;
+  const { taught, untaught, included, answers } = plan;
   const ownerOf = (path: string) => taught.find(({ folder }) => liesIn(path, folder));
   const isUnwanted = (path: string) =>
     isForInstructors(path) || untaught.some(({ folder }) => liesIn(path, folder));

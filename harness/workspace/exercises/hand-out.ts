@@ -8,7 +8,7 @@ import { UserError } from '../../base/user-error.js';
 import { ROOT } from '../system/paths.js';
 import { makeTemporaryFolder } from '../system/temporary-folder.ts';
 import { copy } from '../../base/platform/files.js';
-import { answerTo, type Phrases } from './answer-phrases.ts';
+import { readAnswer, type Phrases } from './answer-phrases.ts';
 import { giveAways } from './give-aways.ts';
 import { type Choice, chooseFiles, type Committed } from './hand-out-choice.ts';
 import { isHandOut, rememberHandOut } from './last-hand-out.ts';
@@ -58,7 +58,7 @@ export async function handOut(folder: string, { reveal = false } = {}): Promise<
   const { included = [] } = taught;
   const committed = readLastCommit(stubs);
   const answers = exercises().map((each) =>
-    answerTo(each, stubs.get(fileOf(each)) ?? unwrittenStub(each)),
+    readAnswer(each, stubs.get(fileOf(each)) ?? unwrittenStub(each)),
   );
   const choice = chooseFiles(committed, {
     taught: [...modules, ...outages()],

@@ -10,7 +10,7 @@ import { ROOT } from '../system/paths.js';
 import { tryToGet } from '../system/try-to-get.ts';
 import { paragraph } from '../terminal/paragraph.ts';
 import { visible } from '../terminal/visible.ts';
-import { answerTo } from './answer-phrases.ts';
+import { readAnswer } from './answer-phrases.ts';
 import { needBlank } from './blank.ts';
 import { exercises, outages } from './catalog.ts';
 import { course } from './course.ts';
@@ -53,9 +53,9 @@ export function refuseCopiesOnPages(handOut: string): void {
     (path) => `exercises/${path.replaceAll(sep, '/')}`,
   );
   const read = (path: string) => stubs.get(path) ?? readTextIn(ROOT, path);
-  const answers = exercises().map((each) => answerTo(each, unwrittenStub(each)));
-  const wishes = { taught: [...modules, ...outages()], untaught: [], included: [], answers };
-  refuseCopies(handOut, chooseFiles({ paths, read }, wishes).copies, read);
+  const answers = exercises().map((each) => readAnswer(each, unwrittenStub(each)));
+  const plan = { taught: [...modules, ...outages()], untaught: [], included: [], answers };
+  refuseCopies(handOut, chooseFiles({ paths, read }, plan).copies, read);
 }
 
 /** A missing file has no text, and neither has a submodule or a link that leads nowhere. */

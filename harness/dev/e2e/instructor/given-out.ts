@@ -33,7 +33,10 @@ export async function unpack(bytes: Uint8Array, wanted = (_name: string) => true
 }
 
 /** Starts a command's server until the test ends, and returns the first address that it prints. */
-export async function serve(root: string, ...args: readonly string[]): Promise<string> {
+export async function startCommandServer(
+  root: string,
+  ...args: readonly string[]
+): Promise<string> {
   const env = { ...outsideOfVitest(), INIT_CWD: root, NO_COLOR: '1' };
   const child = spawn(process.execPath, ['harness/cli/launch.js', ...args], { cwd: root, env });
   const ended = once(child, 'exit');

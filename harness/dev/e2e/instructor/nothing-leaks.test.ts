@@ -14,7 +14,7 @@ import { spawnCommand } from '../command.ts';
 import { commitFiles } from '../copied-checkout.ts';
 import { fetchUnpooled } from '../fetch-unpooled.ts';
 import { lacksChromium } from '../pages/chromium.ts';
-import { clonedObjects, objectsIn, serve, unpack } from './given-out.ts';
+import { clonedObjects, objectsIn, startCommandServer, unpack } from './given-out.ts';
 import { findSolutionLines } from './packed-playground.ts';
 import { cachePlaygroundScripts, copySmallCheckout } from './small-checkout.ts';
 
@@ -110,7 +110,7 @@ const FOR_STUDENTS: Readonly<Record<string, () => string | Promise<string>>> = {
     return textsIn('.kata/slides');
   },
   async room() {
-    const entrance = await serve(root, 'room');
+    const entrance = await startCommandServer(root, 'room');
     const routes = read('harness/apps/room/room-server.ts').matchAll(PUBLIC_ROUTE);
     const files = read('harness/apps/room/pages.ts').matchAll(/(?<=')[\w-]+\.(html|js|css)(?=')/g);
     const addresses = [

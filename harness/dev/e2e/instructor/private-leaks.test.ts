@@ -9,7 +9,7 @@ import { ROOT } from '../../../workspace/system/paths.js';
 import { command, outsideOfVitest } from '../command.ts';
 import { copyCompiled } from '../copied-cache.ts';
 import { commitFiles } from '../copied-checkout.ts';
-import { clonedObjects, serve, unpack } from './given-out.ts';
+import { clonedObjects, startCommandServer, unpack } from './given-out.ts';
 import { cachePlaygroundScripts, copySmallCheckout } from './small-checkout.ts';
 import { makeTemporaryFolder } from '../../../workspace/system/temporary-folder.ts';
 import { fetchUnpooled } from '../fetch-unpooled.ts';
@@ -73,7 +73,7 @@ test('slides --build makes a folder with all pages, and none has private guarant
 });
 
 test("the slides' server doesn't give them out", async () => {
-  const url = await serve(root, 'slides', '--port=0');
+  const url = await startCommandServer(root, 'slides', '--port=0');
   write('.kata/compiled.txt', MARKER);
   // The store of verdicts lies among the packages, which are served. This copy shares those, so a deck's folder stands in.
   write('slides/0a.verdict', MARKER);
@@ -92,7 +92,7 @@ test('a package lacks those that are only staged', () => {
 });
 
 test("a room's clone lacks them, even if they're committed meanwhile", async () => {
-  const { origin } = new URL(await serve(root, 'room', '--no-hand-out'));
+  const { origin } = new URL(await startCommandServer(root, 'room', '--no-hand-out'));
   commitFiles(root, PRIVATE);
   expectOnlyPublic(clonedObjects(`${origin}/kata.git`));
 });
