@@ -9,7 +9,7 @@ import { hasIproute, mayMakeNetworks } from '../../verify/installed.ts';
 import { outsideOfVitest, temporaryIn } from '../command.ts';
 import type { CopiedCheckout } from '../copied-checkout.ts';
 import { copySmallCheckout } from './small-checkout.ts';
-import { connectTwoMachines, type Machine } from './two-machines.ts';
+import { connectTwoMachines, type TestMachine } from './two-machines.ts';
 
 const canRun = mayMakeNetworks();
 const lack = hasIproute()
@@ -22,7 +22,7 @@ describe.runIf(canRun)(`a room on a network${canRun ? '' : ` (not run, because $
   afterAll(() => checkout.remove());
 
   /** Runs `npm run room` until it has said who gets in. */
-  async function openRoom(laptop: Machine, ...options: readonly string[]) {
+  async function openRoom(laptop: TestMachine, ...options: readonly string[]) {
     const child = laptop.start([process.execPath, 'harness/cli/launch.js', 'room', ...options], {
       cwd: checkout.root,
       env: {
@@ -58,7 +58,7 @@ describe.runIf(canRun)(`a room on a network${canRun ? '' : ` (not run, because $
 
   test("forgets a rehearsal, lets another machine join, and keeps it from the trainer's page", async () => {
     const [laptop, other] = await connectTwoMachines();
-    const join = (machine: Machine, url: URL | string, name: string) =>
+    const join = (machine: TestMachine, url: URL | string, name: string) =>
       machine.fetch(`${url}`, { name, key: newKey(), verdicts: {} });
     /** An address of the trainer's laptop, as somebody would try it from elsewhere. */
     const fromOutside = ({ port, pathname }: URL) => `http://${laptop.address}:${port}${pathname}`;

@@ -24,7 +24,7 @@ const fetched = await fetch(url, body && { method: 'POST', body }).then(
 );
 console.log(JSON.stringify(fetched));`;
 
-export class Machine {
+export class TestMachine {
   readonly address: string;
   /** The id of the process that keeps its namespace alive. */
   readonly pid: number;
@@ -58,7 +58,7 @@ export class Machine {
 }
 
 /** The machines last until the test ends. Their addresses are from a range that's reserved for examples. */
-export async function connectTwoMachines(): Promise<readonly [Machine, Machine]> {
+export async function connectTwoMachines(): Promise<readonly [TestMachine, TestMachine]> {
   const first = await boot(
     '198.51.100.1',
     startForTest(['unshare', '--map-root-user', '--net', ...IDLE]),
@@ -79,13 +79,13 @@ export async function connectTwoMachines(): Promise<readonly [Machine, Machine]>
 /** Prints a line once it's in its namespace, and then waits for the end of its input. */
 const IDLE = ['sh', '-c', 'echo; exec cat'];
 
-async function boot(address: string, idle: Child): Promise<Machine> {
+async function boot(address: string, idle: Child): Promise<TestMachine> {
   const isUp = await Promise.race([
     once(idle.stdout, 'data').then(() => true),
     once(idle, 'exit').then(() => false),
   ]);
   if (!isUp) throw new Error(`The network namespace for ${address} can't be made.`);
-  return new Machine(address, idle.pid!);
+  return new TestMachine(address, idle.pid!);
 }
 
 function startForTest([program = '', ...args]: readonly string[], options?: StartOptions): Child {

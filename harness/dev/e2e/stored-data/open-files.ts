@@ -15,7 +15,7 @@ import type { RoomAnswer } from '../../../apps/room/report.ts';
 import { serveRoom } from '../../../apps/room/room-server.ts';
 import { remove } from '../../../base/platform/files.js';
 import { findExercise } from '../../../workspace/exercises/catalog.ts';
-import type * as HandOut from '../../../workspace/exercises/hand-out.ts';
+import type * as HandOut from '../../../workspace/exercises/last-hand-out.ts';
 import type * as Kept from '../../../workspace/progress/kept-attempts.ts';
 import type * as Progress from '../../../workspace/progress/progress.ts';
 import type * as Shown from '../../../workspace/progress/shown.ts';
@@ -65,7 +65,7 @@ export async function openProgress(fixture: string) {
 export async function openLastHandOut(fixture: string) {
   unpack(readTexts(fixture));
   return (
-    await importFrom<typeof HandOut>(checkout, 'workspace/exercises/hand-out.js')
+    await importFrom<typeof HandOut>(checkout, 'workspace/exercises/last-hand-out.js')
   ).lastHandOut();
 }
 
