@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { parseAssignment } from './assignment-file.ts';
-import { formatTime } from './deadline.ts';
+import { formatAttemptTime } from './deadline.ts';
 
 const parse = (line: string) => parseAssignment('assignment.txt', `00\n${line}`);
 
@@ -16,7 +16,7 @@ test.each([
   ['deadline=1/15/2027 12.30 p.m.', '2027-01-15 12:30:59'],
   ['deadline=02/02/2027', '2027-02-02 23:59:59'],
 ])('%s ends at %s', (line, time) => {
-  expect(formatTime(parse(line).deadline!)).toBe(time);
+  expect(formatAttemptTime(parse(line).deadline!)).toBe(time);
 });
 
 test.each([

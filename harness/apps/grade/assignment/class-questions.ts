@@ -6,7 +6,7 @@ import type { ClassQuestion, Comparison, Decisions, JudgedClass } from '../marks
 import { type ChosenCandidates, questionKey } from '../questions/answers.ts';
 import type { UploadedMark } from '../record/uploads.ts';
 import type { Gradebook } from '../reports/gradebook.ts';
-import { DEADLINE_EXAMPLE, formatTime } from './deadline.ts';
+import { DEADLINE_EXAMPLE, formatAttemptTime } from './deadline.ts';
 
 /**
  * Asks about the exercises that hand-ins from a platform lack, because a download may only have each student's last
@@ -88,7 +88,7 @@ export function askAboutDeadline(
     counted
       .filter(({ id }) => !decided.some((it) => it.checkout === checkout && it.id === id))
       .flatMap(({ id }) => timingOf?.(id).doubtedTime ?? [])
-      .map((time) => ({ checkout, name, time: formatTime(time) }))
+      .map((time) => ({ checkout, name, time: formatAttemptTime(time) }))
       .filter(({ time }) => !isOnTime(time)),
   );
   const accepted = answered.map(([key]) => key);

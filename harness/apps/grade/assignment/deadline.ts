@@ -27,7 +27,7 @@ export function parseDeadline(typed: string, wrong: Wrong): number {
 }
 
 /** Such as `2027-01-15 17:00:59`. `parseDeadline` reads that again. */
-export function formatTime(digits: number): string {
+export function formatAttemptTime(digits: number): string {
   return `${digits}`.replace(/^(\d{4})(..)(..)(..)(..)(..)$/, '$1-$2-$3 $4:$5:$6');
 }
 

@@ -20,7 +20,7 @@ import { sourcesIn } from '../reports/write-grades.ts';
 import { describeRoster } from '../roster/roster.ts';
 import { REMARKS, runGradingJob } from '../run-job.ts';
 import { lineError } from '../sheet.ts';
-import { formatTime } from './deadline.ts';
+import { formatAttemptTime } from './deadline.ts';
 import {
   allowOptions,
   columnsFor,
@@ -93,7 +93,7 @@ function remarksOnLateness(
   return [
     deadline !== undefined &&
       (isTimed
-        ? `Attempts after ${formatTime(deadline)} are late.`
+        ? `Attempts after ${formatAttemptTime(deadline)} are late.`
         : `The deadline in ${paths.settings} has no effect, because only Blackboard's download says when an attempt was sent.`),
     latePenalty !== undefined &&
       `Each exercise that's marked 'sent late' in ${paths.marks} loses ${latePenalty.endsWith('%') ? `${latePenalty} of its maximum` : `${latePenalty} points`}, unless its row has a 'penalty'. If your platform has a late policy, turn that off, or students lose points twice.`,

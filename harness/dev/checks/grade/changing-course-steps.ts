@@ -117,65 +117,68 @@ function downloadAndGrade(keeps: boolean): Step {
   );
 }
 
-/** The platform may have changed anybody's uploaded mark by now. One that was only ever entered by hand needs a new list. */
-function gradeNewcomer(student: Classmate, points: number): Step {
+/** An old list shows neither the last import, nor that a mark was changed on the platform after it. */
+function gradeTwoNewcomers(points: number): Step {
   return step(
-    `${student} hands in ${points} twice, the others get 33 by hand, and grade with the old list`,
-    (course) =>
-      course.assignment.shown !== undefined &&
-      course.circumstances().length === 0 &&
-      course.pointsOf(student, '00') === undefined &&
-      course.cellOf(student) === undefined,
+    `two more students hand in ${points} in turn, and only the first is graded with a new list`,
+    (course) => newcomersIn(course).length > 1,
     async (course, desk) => {
-      for (const other of course.assignment.uploaded) course.enter(other, 33);
-      submit(course, student, { '00': points, '01': points });
-      course.paperwork.handIns = new Set([
-        ...course.paperwork.handIns,
-        course.assignment.attempts.at(-1)!,
-      ]);
-      course.assignment.downloaded.add(course.assignment.attempts.at(-1)!);
-      const { asks, upload, said } = await withOldList(course, () => desk.grade(undefined));
-      const again = upload.filter((row) => course.assignment.uploaded.has(row.student));
-      expect({ asks, again }, `no mark is uploaded twice:${said}`).toEqual({
-        asks: false,
-        again: [],
-      });
-      expect(upload.find((row) => row.student === student)?.mark, said).toBe(points);
-      course.enter(student, points);
-      course.assignment.uploaded.add(student);
+      const [first, second] = newcomersIn(course) as [Classmate, Classmate];
+      await handInAndGrade(course, desk, first, points);
+      course.enter(first, 33);
+      course.paperwork.isListStale = true;
+      await handInAndGrade(course, desk, second, points);
+      expect(course.cellOf(second), `${second}'s mark arrives`).toBe(points);
       course.played.add('newcomer and old list');
     },
   );
 }
 
-async function withOldList<Result>({ paperwork }: ChangingCourse, run: () => Promise<Result>) {
-  paperwork.isListStale = true;
-  const result = await run();
-  paperwork.isListStale = false;
-  return result;
+/** The run after it has to bring all marks to the platform. */
+function skipImport(points: number): Step {
+  return step(
+    `two more students hand in ${points} in turn, and the first one's upload is never imported`,
+    (course) => newcomersIn(course).length > 1,
+    async (course, desk) => {
+      const [first, second] = newcomersIn(course) as [Classmate, Classmate];
+      submit(course, first, { '00': points, '01': points });
+      download(course, false);
+      await desk.grade(undefined);
+      await handInAndGrade(course, desk, second, points);
+      course.played.add('unimported upload');
+    },
+  );
 }
 
-/** The next run that is imported has to bring these marks to the platform. */
-const gradeWithoutImport = step(
-  'replace the download, grade, and import nothing',
-  (course) => course.lastAttempts().length > 0,
-  async (course, desk) => {
-    download(course, false);
-    for (const { student } of (await desk.grade(undefined)).upload)
-      course.assignment.uploaded.add(student);
-    course.played.add('unimported upload');
-  },
-);
+function newcomersIn(course: ChangingCourse): readonly Classmate[] {
+  const owners = course.lastAttempts().map(({ owner }) => owner);
+  return CLASS.filter((it) => course.cellOf(it) === undefined && !owners.includes(it));
+}
 
-const deleteTable = step(
-  'delete marks.csv, and grade',
-  ({ assignment }) => assignment.shown !== undefined,
-  (course, desk) => {
-    desk.deleteTable();
-    if (course.assignment.decisions.size > 0) course.played.add('deleted table');
-    return gradeAndImport(course, desk);
-  },
-);
+function handInAndGrade(
+  course: ChangingCourse,
+  desk: ChangingCourseDesk,
+  student: Classmate,
+  points: number,
+) {
+  submit(course, student, { '00': points, '01': points });
+  download(course, false);
+  return gradeAndImport(course, desk);
+}
+
+function deleteTable(student: Classmate, mark: number): Step {
+  return step(
+    `${student} gets ${mark}, marks.csv is deleted after that run, and grade with --overwrite`,
+    (course) => isShown(course, student),
+    async (course, desk) => {
+      correct(course, desk, student, mark);
+      await gradeAndImport(course, desk);
+      desk.deleteTable();
+      await gradeAndImport(course, desk, student);
+      course.played.add('deleted table');
+    },
+  );
+}
 
 function download(course: ChangingCourse, keeps: boolean): void {
   const { paperwork, assignment } = course;
@@ -286,7 +289,6 @@ async function gradeAndImport(
         1,
       );
       course.enter(student, mark);
-      assignment.uploaded.add(student);
     }
     if (!asks) break;
     expect(circumstances, `an ordinary run asks nothing:${said}`).not.toEqual([]);
@@ -345,9 +347,9 @@ export function changeSteps(kinds: readonly ChangeKind[]): fc.Arbitrary<Step>[] 
       fc.tuple(student, points).map((args) => changeGroup(...args)),
       fc.constant(swapGroupNames),
     ),
-    'newcomer and old list': fc.tuple(student, points).map((args) => gradeNewcomer(...args)),
-    'unimported upload': fc.constant(gradeWithoutImport),
-    'deleted table': fc.constant(deleteTable),
+    'newcomer and old list': points.map(gradeTwoNewcomers),
+    'unimported upload': points.map(skipImport),
+    'deleted table': fc.tuple(student, mark).map((args) => deleteTable(...args)),
     'copied folder': fc.tuple(next, fc.boolean()).map((args) => copyFolder(...args)),
   };
   const frequent = [

@@ -57,8 +57,6 @@ export class ModelAssignment {
   readonly downloaded = new Set<PlatformAttempt>();
   /** By `versionOf`. The lecturer may also have decided to take what the tests give. */
   readonly decisions = new Map<string, number | 'tests'>();
-  /** The students whose mark an upload has had. */
-  readonly uploaded = new Set<Classmate>();
   /** The rules of the last run, and whose work it showed for each student. */
   shown: { rules: MarkingRules; owners: ReadonlyMap<Classmate, string> } | undefined;
   meant: MarkingRules;

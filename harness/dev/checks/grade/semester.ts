@@ -12,7 +12,7 @@ export const WEEKS = ['week1', 'week2'] as const;
 
 export type ModelStudent = (typeof STUDENTS)[number];
 export type Week = keyof typeof EXERCISE_OF;
-export type Author = 'lecturer' | 'assistant';
+export type Marker = 'lecturer' | 'assistant';
 export type Decision = readonly [cell: 'mark' | 'penalty' | 'score', value: number];
 /** The marks in an upload or a total. */
 export type Marks = readonly { student: string; week: string; mark: number }[];
@@ -23,11 +23,11 @@ export interface Offer {
   readonly asks: boolean;
 }
 /** What the lecturer gets wrong in one run. */
-export type Slip = 'no settings' | 'an old list' | 'no import' | 'a deleted marks.csv';
+export type LecturersSlip = 'no settings' | 'an old list' | 'no import' | 'a deleted marks.csv';
 
 /** What may happen beyond the two weeks of the manual. */
 export interface SemesterStory {
-  readonly authors?: readonly Author[];
+  readonly authors?: readonly Marker[];
   readonly resubmits?: true;
   readonly hasResit?: true;
   /** The lecturer may forget to say which exercises and column a new assignment has. */
@@ -46,9 +46,13 @@ export interface SemesterStory {
 export interface GradingDesk {
   /** `files` has the code by exercise. */
   receive(week: Week, student: ModelStudent, files: Record<string, string>): void;
-  decide(week: Week, student: ModelStudent, decision: Decision, author: Author): void;
+  decide(week: Week, student: ModelStudent, decision: Decision, author: Marker): void;
   /** Returns undefined if the run has stopped. */
-  grade(week: Week, overwritten: readonly ModelStudent[], slip?: Slip): Promise<Offer | undefined>;
+  grade(
+    week: Week,
+    overwritten: readonly ModelStudent[],
+    slip?: LecturersSlip,
+  ): Promise<Offer | undefined>;
   total(): Promise<Marks>;
   /** Goes on with the files that a lecturer would think of sending to a colleague. */
   handOver?(): void;
@@ -62,7 +66,7 @@ class StudentWork {
   /** The version that the last run has shown to the lecturer. Decisions are about that one. */
   shown: number | undefined;
   readonly decisions = new Map<number | undefined, Partial<Record<Decision[0], number>>>();
-  readonly authors = new Set<Author>();
+  readonly authors = new Set<Marker>();
   /** Its cell on the platform. */
   cell: number | undefined;
   /** Whether an upload has had a mark for it, imported or not. */
@@ -138,7 +142,7 @@ function handIn(week: Week, student: ModelStudent, version: number): Step {
   );
 }
 
-function decide(week: Week, student: ModelStudent, [cell, value]: Decision, author: Author): Step {
+function decide(week: Week, student: ModelStudent, [cell, value]: Decision, author: Marker): Step {
   return step(
     `the ${author} gives ${student} the ${cell} ${value} in ${week}`,
     (semester) => {
@@ -165,7 +169,7 @@ function enterByHand(week: Week, student: ModelStudent): Step {
   );
 }
 
-function gradeAndImport(week: Week, overwrites: boolean, slip: Slip | undefined): Step {
+function gradeAndImport(week: Week, overwrites: boolean, slip: LecturersSlip | undefined): Step {
   const forgets = slip === 'no settings';
   return step(
     `grade ${week}${overwrites ? ' with --overwrite' : ''}${slip ? `, with ${slip}` : ''}`,
@@ -271,7 +275,7 @@ export function semesterSteps(story: SemesterStory): fc.Arbitrary<Step>[] {
   ];
   if (story.hasPenalties) decisions.push(['penalty', 25]);
   if (story.hasQuiz) decisions.push(['score', 0], ['score', 45], ['score', 90]);
-  const slips: (Slip | undefined)[] = [undefined];
+  const slips: (LecturersSlip | undefined)[] = [undefined];
   if (story.forgets) slips.push('no settings');
   if (story.isCareless) slips.push('no import', 'a deleted marks.csv');
   const frequent = [
