@@ -1,5 +1,6 @@
 // Compares a run with the last one. Work that has gone is a question in its row of `marks.csv`, and all changes of the
 // rules are one question in a row of their own. The record keeps the old rules until that one is answered.
+import { withoutGuessMarks } from '../hand-ins/guessed-names.ts';
 import { attemptIn } from '../../../workspace/exercises/attempts-folder.ts';
 import { numberOf } from '../../../workspace/exercises/catalog.ts';
 import { readUntrustedAttempt } from '../../../workspace/runner/load-result.ts';
@@ -153,7 +154,7 @@ function judgedVersions({ found, grades, checkouts }: JudgedClass): readonly Jud
     const isTheirs = ({ checkout }: { checkout: string }) => checkout === person.checkout;
     const grade = grades.find(isTheirs)!.exercises.find(({ id }) => id === exercise.id)!;
     const { folder } = checkouts.find(isTheirs) ?? {};
-    const student = person.id || person.name;
+    const student = person.id || withoutGuessMarks(person.name);
     if (!isThere(grade) || typeof folder !== 'string')
       return { ...version, student, grade, work: undefined };
     const code = questionKey([JSON.stringify(readUntrustedAttempt(attemptIn(folder, exercise)))]);

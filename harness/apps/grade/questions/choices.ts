@@ -12,6 +12,7 @@ import { makeTemporaryFolder } from '../../../workspace/system/temporary-folder.
 import { tryToGet } from '../../../workspace/system/try-to-get.ts';
 import { type ChosenCandidates, type QuestionSubject, questionKey } from './answers.ts';
 import type { Checkout } from '../hand-ins/checkouts.ts';
+import { withoutGuessMarks } from '../hand-ins/guessed-names.ts';
 import { type Candidate, changedCopies } from './copies-to-mend.ts';
 import { NOT_HANDED_IN } from '../roster/match-roster.ts';
 import {
@@ -80,7 +81,7 @@ export function choicesOf(
     const owner = group ? `group ${group}` : (id ?? name);
     const choice = {
       name,
-      student: id || name,
+      student: id || withoutGuessMarks(name),
       owner,
       exercise,
       counted,
