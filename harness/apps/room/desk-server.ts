@@ -3,7 +3,6 @@
 import * as v from 'valibot';
 import { HERE } from '../../workspace/system/localhost.ts';
 import { asRouted } from './address.ts';
-import { askForReload } from './build-stamp.ts';
 import { reviewShownCode } from './code/review-shown-code.ts';
 import type { Collector } from './collector.ts';
 import type { Day } from './day/day.ts';
@@ -62,10 +61,8 @@ export function serveDesk({
         return replyOrRedirect(pages.projector, typed, asked);
       case `GET /${secret}/overview`:
         return json(await overview());
-      case `GET /${secret}/stops`:
-        return json(day.plan);
       case `GET /${secret}/plan`:
-        return json(askForReload(day.plan));
+        return json(day.plan);
       case `GET /${secret}/events`:
         return eventStream((send) =>
           day.watch(() => secret === current().secret && send(day.position)),

@@ -11,7 +11,6 @@ import { Day, type Decided } from './day/day.ts';
 import { moveDay } from './day/moves.ts';
 import { resumeDay } from './day/resume.ts';
 import { planDay } from './plan/timetable.ts';
-import type { DayPlan } from './plan/stop.ts';
 import { BLANKED } from './screen-relay.ts';
 import { kataFiles } from './kata-files.ts';
 import { Member, NO_WISHES } from './member.ts';
@@ -150,7 +149,7 @@ test("only the instructor's page steers, and only to stops of the plan", async (
   for (const wrong of [{ path: '/nowhere' }, { hash: '/elsewhere' }, { input: { kind: 'move' } }])
     expect(await post(`${server.desk}/games`, { path, hash: '#00', ...wrong })).toBe(400);
   expect(await post(`${server.desk}/games`, { path, hash: '#00' })).toBe(200);
-  expect((await fetchUnpooled(`${server.room}/stops`)).status).toBe(404);
+  expect((await fetchUnpooled(`${server.room}/plan`)).status).toBe(404);
   expect(await post(url, atWriting, { origin })).toBe(403);
   expect(await post(url, atWriting, { 'sec-fetch-site': 'same-site' })).toBe(403);
   for (const wrong of [{ stop: 'nowhere' }, { fragment: -1 }, { timer: { stop: writing.id } }])
@@ -159,13 +158,6 @@ test("only the instructor's page steers, and only to stops of the plan", async (
     build: expect.any(String),
     collects: false,
   });
-});
-
-test("an instructor's page of 0.16.0 is asked for a reload, whichever stop it shows", async () => {
-  const { stops, others } = (await (await fetchUnpooled(`${server.desk}/plan`)).json()) as DayPlan;
-  expect(stops).toHaveLength(plan.stops.length);
-  for (const { notes } of [...stops, ...others])
-    expect(notes).toMatch(/^\W*The room has been updated/);
 });
 
 test('with a hand-out, other screens hear of moves and of the blanking, but of no code and no lab', async () => {

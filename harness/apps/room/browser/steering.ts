@@ -147,7 +147,7 @@ export class Steering {
       this.#draw();
     };
     const hear = (position: DayPosition) => {
-      fetched ??= fetch(`${roomPath()}/stops`).then((reply) => reply.json() as Promise<DayPlan>);
+      fetched ??= fetch(`${roomPath()}/plan`).then((reply) => reply.json() as Promise<DayPlan>);
       void fetched.then((plan) => this.#reconcile({ plan, position }), miss);
     };
     followEvents(`${roomPath()}/events`, hear, miss);

@@ -101,7 +101,7 @@ describe.skipIf(lacksChromium || !hasTmux())('a workshop', () => {
     ]);
     problems.push(watchPage(projector).problems);
     const plan = (await (
-      await fetchUnpooled(`${room.addresses.instructor}/stops`)
+      await fetchUnpooled(`${room.addresses.instructor}/plan`)
     ).json()) as DayPlan;
     lectern = new Lectern(instructor, projector, plan);
   });
