@@ -28,18 +28,19 @@ export function privateDataIn(path, read) {
 }
 
 /**
- * A file with private data that a clone of this commit would have, even if a later commit has deleted it.
- *
- * @returns {{ readonly path: string, readonly what: string } | undefined}
+ * What a clone of this commit would give away, even if a later commit has deleted it, with one file for each kind:
+ * `a secret seed in week-1/assignment.txt`. Undefined if there's nothing.
  */
 export function findPrivateHistory(/** @type {string} */ folder, commit = 'HEAD') {
   const options = ['--format=', '--raw', '--no-abbrev', '--no-renames', '--root', '-m', '-z'];
   const log = git(folder, ['log', ...options, '--ignore-missing', commit, '--']);
+  /** @type {Map<string, string>} */
+  const found = new Map();
   for (const [, blob = '', path = ''] of log.matchAll(/ (\w+) [AM]\0([^\0]+)/g)) {
     const what = privateDataIn(path, () => git(folder, ['cat-file', 'blob', blob]));
-    if (what !== undefined) return { path, what };
+    if (what !== undefined) found.set(what, `${what} in ${path}`);
   }
-  return undefined;
+  return new Intl.ListFormat('en').format(found.values()) || undefined;
 }
 
 /** The folders of `grade`, the names that Moodle, Blackboard and Canvas give to files, and somebody's checkout. */

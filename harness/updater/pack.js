@@ -23,7 +23,7 @@ function bundleHistory() {
   const found = findPrivateHistory('.');
   if (found)
     throw new UserError(
-      `A package has git's history, and yours has ${found.what} in ${found.path}.`,
+      `A package has git's history, and yours has ${found}.`,
       'npm run update -- --hand-out ../for-class, and give people that',
     );
   mkdirSync('.kata', { recursive: true });

@@ -29,7 +29,7 @@ export function kataFiles(root = ROOT): KataFiles | undefined {
   const found = findPrivateHistory(root);
   if (found)
     throw new UserError(
-      visible(`People could clone git's history, which has ${found.what} in ${found.path}.`),
+      visible(`People could clone git's history, which has ${found}.`),
       'npm run update -- --hand-out ../a-new-folder, then npm run room',
     );
   const refresh = follow(repository, root);
@@ -79,7 +79,7 @@ function follow(repository: string, root: string): () => void {
     if (found) {
       handled = commit;
       process.stderr.write(
-        ` The room doesn't serve your new commits, since they have ${found.what} in ${visible(found.path)}.\n`,
+        ` The room doesn't serve your new commits, since they have ${visible(found)}.\n`,
       );
       return;
     }

@@ -9,7 +9,7 @@ import { UserError } from '../../base/user-error.js';
 import { handOut } from '../../workspace/exercises/hand-out.ts';
 import { formatPath, workingDirectory } from '../../workspace/exercises/typed-path.ts';
 import { paragraph } from '../../workspace/terminal/paragraph.ts';
-import { describeLeftBehind } from '../screen/left-behind.ts';
+import { describeAdded, describeLeftBehind } from '../screen/handed-out-files.ts';
 import { ROOT } from '../../workspace/system/paths.js';
 import { COURSE_FILE } from '../../base/hand-out-files.js';
 import { numberOf } from '../../workspace/exercises/catalog.ts';
@@ -38,7 +38,7 @@ interface UpdateOptions {
 
 async function handOutTo(typed: string, reveal: boolean): Promise<void> {
   const folder = resolve(workingDirectory(), typed);
-  const { isNew, before, choice } = await handOut(folder, { reveal });
+  const { isNew, before, choice, added } = await handOut(folder, { reveal });
   const { modules, isCustom } = course(folder);
   const only = isCustom ? ` Its exercises are ${modules.map(numberOf).join(', ')}.` : '';
   const said = [
@@ -57,6 +57,10 @@ async function handOutTo(typed: string, reveal: boolean): Promise<void> {
   const next = before
     ? 'push it, and have people type npm run update'
     : 'push it to a new repository, and let people clone that';
-  const parts = [...said.map((each) => paragraph(each)), ...describeLeftBehind(choice)];
+  const parts = [
+    ...said.map((each) => paragraph(each)),
+    ...describeAdded(added),
+    ...describeLeftBehind(choice),
+  ];
   print(`\n${parts.join('\n\n')}\n\n Next: ${next}\n`);
 }

@@ -1,23 +1,56 @@
 // Measures how much of an exercise's answer a text has. Like a plagiarism checker, it compares phrases, which are the
 // short sequences of tokens in the code, so neither a file's name nor its layout matters.
 import { existsSync, readFileSync } from 'node:fs';
-import type { Exercise } from './catalog.ts';
+import { join } from 'node:path';
+import { ROOT } from '../system/paths.js';
+import { type Exercise, numberOf } from './catalog.ts';
+import { privatePartOf } from './private-tests.ts';
 
 export type Phrases = ReadonlySet<string>;
 
-/** The phrases of an exercise's solution. */
+/** The phrases of an exercise's solution, or of its private guarantees, which are just as secret. */
 export interface Answer {
   readonly exercise: Exercise;
+  /** As in "it has most of the solution of 01". */
+  readonly title: string;
   readonly whole: Phrases;
-  /** Those that its stub lacks. */
+  /** Those that aren't public anyway. */
   readonly written: Phrases;
+  /** The names that any answer to the exercise exports, however it's written. */
+  readonly exports: readonly string[];
 }
 
 /** Without a solution, the answer has no phrases, and no text has a part of it. */
 export function readAnswer(exercise: Exercise, stub: string): Answer {
-  const solution = existsSync(exercise.solution) ? readFileSync(exercise.solution, 'utf8') : '';
-  const whole = phrasesIn(solution);
-  return { exercise, whole, written: whole.difference(phrasesIn(stub)) };
+  const whole = phrasesIn(textOf(exercise.solution));
+  // An instructor's exercise may still have lines of the template, which the manual shows.
+  const written = whole.difference(phrasesIn(`${stub}\n${textOf(TEMPLATE)}`));
+  const title = `the solution of ${numberOf(exercise)}`;
+  return { exercise, title, whole, written, exports: exportsIn(stub) };
+}
+
+/** The answer to an exercise, and its private guarantees if it has some. */
+export function readSecrets(exercise: Exercise, stub: string): readonly Answer[] {
+  const answer = readAnswer(exercise, stub);
+  const part = privatePartOf(exercise);
+  if (part === undefined) return [answer];
+  const whole = phrasesIn(textOf(part.test));
+  const written = whole.difference(phrasesIn(textOf(exercise.test)));
+  const title = `the private guarantees of ${numberOf(exercise)}`;
+  return [answer, { exercise, title, whole, written, exports: [] }];
+}
+
+/** Whether some code could be handed in for the exercise. That also finds a solution whose other names were changed. */
+export function hasExportsOf({ exports }: Answer, code: string): boolean {
+  return exports.length > 0 && new Set(exports).isSubsetOf(new Set(exportsIn(code)));
+}
+
+function exportsIn(code: string): readonly string[] {
+  return code.match(/(?<=^export (?:function|class|const) )\w+/gm) ?? [];
+}
+
+function textOf(file: string): string {
+  return existsSync(file) ? readFileSync(file, 'utf8') : '';
 }
 
 /** Whether these phrases have more of an answer than unrelated code would have by chance. */
@@ -58,6 +91,7 @@ function phrasesIn(code: string, wanted?: ReadonlySet<string>): Phrases {
   return phrases;
 }
 
+const TEMPLATE = join(ROOT, '.github/new-exercise/its-name.ts');
 const TOKENS = 8;
 /** Exercises that have nothing to do with each other share up to 8 % of an answer's phrases. */
 const A_PART = 0.1;

@@ -1,5 +1,7 @@
 import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { ROOT } from '../system/paths.js';
 import { readAnswer } from './answer-phrases.ts';
 import { findExercise } from './catalog.ts';
 import { chooseFiles } from './hand-out-choice.ts';
@@ -77,7 +79,25 @@ test.each([
 ])('a solution stays behind %s, even in a folder that is included', (_, text) => {
   const { files, copies } = choose({ 'notes/a.txt': text, 'notes/b.txt': '' }, ['notes']);
   expect(files).toEqual(['notes/b.txt']);
-  expect(copies).toEqual([{ path: 'notes/a.txt', of: '00', neededBy: undefined }]);
+  expect(copies).toEqual([
+    { path: 'notes/a.txt', has: 'most of the solution of 00', neededBy: undefined },
+  ]);
+});
+
+test('an answer in an included folder stays behind, however it is written', () => {
+  const exported = /^export (function|class|const) (\w+)/gm;
+  const code = [...solution.matchAll(exported)]
+    .map(([, , name]) => `export const ${name} = 1;`)
+    .join('\n');
+  expect(choose({ 'notes/a.ts': code }, ['notes']).copies).toEqual([
+    { path: 'notes/a.ts', has: 'an answer to 00', neededBy: undefined },
+  ]);
+});
+
+test("the manual stays, although an instructor's solution still has the template's lines", () => {
+  const template = join(ROOT, '.github/new-exercise/its-name.ts');
+  const answer = readAnswer({ ...quorum, solution: template }, '');
+  expect([answer.whole.size > 0, answer.written.size]).toEqual([true, 0]);
 });
 
 test('a copy of a stub is no solution', () => {
@@ -92,8 +112,8 @@ test("an exercise that begins with another one's answer keeps the files that hav
 test('a lesson with its own solution is needed, and so is a file that the course file names', () => {
   const texts = { [LESSON]: readFileSync(clock.solution, 'utf8'), 'answer.ts': solution };
   expect(choose(texts, ['answer.ts']).copies).toEqual([
-    { path: LESSON, of: '01', neededBy: clock.id },
-    { path: 'answer.ts', of: '00', neededBy: 'exercises/course.txt' },
+    { path: LESSON, has: 'most of the solution of 01', neededBy: clock.id },
+    { path: 'answer.ts', has: 'most of the solution of 00', neededBy: 'exercises/course.txt' },
   ]);
 });
 

@@ -11,7 +11,13 @@ import {
 import { privateDataIn } from '../../base/private-data.js';
 import { UserError } from '../../base/user-error.js';
 import { visible } from '../terminal/visible.ts';
-import { type Answer, hasMostOf, phraseFinder, type Phrases } from './answer-phrases.ts';
+import {
+  type Answer,
+  hasExportsOf,
+  hasMostOf,
+  phraseFinder,
+  type Phrases,
+} from './answer-phrases.ts';
 import { type Exercise, numberOf } from './catalog.ts';
 import { RECORDED_RUN } from './places.ts';
 
@@ -36,14 +42,14 @@ export interface Choice {
   readonly files: ReadonlyMap<string, Phrases>;
   /** The instructor's own files that stay behind because nothing says that they're for students. */
   readonly unknown: readonly string[];
-  /** The files that have most of a solution. Those that something needs are among `files`, and the others stay behind. */
+  /** The files that have an answer, or private guarantees. Those that something needs are among `files`, and the others stay behind. */
   readonly copies: readonly SolutionCopy[];
 }
 
 export interface SolutionCopy {
   readonly path: string;
-  /** The exercise's number. */
-  readonly of: string;
+  /** What it has, such as `most of the solution of 01`. */
+  readonly has: string;
   readonly neededBy: string | undefined;
 }
 
@@ -57,14 +63,19 @@ export function chooseFiles(committed: Committed, plan: HandOutPlan): Choice {
   const isListed = (path: string) =>
     isForStudents(path) && (!EXERCISE_PATH.test(path) || ownerOf(path) !== undefined);
   const findPhrases = phraseFinder(answers);
-  const solutionIn = (path: string, phrases: Phrases) => {
+  const findSecret = (path: string, phrases: Phrases) => {
     const owner = ownerOf(path);
     // Some exercises begin with the answer to an earlier one, which give-aways.ts deals with.
     const isBuiltOn = (answer: Answer) =>
       owner !== undefined &&
       owner.id !== answer.exercise.id &&
       hasMostOf(answer, findPhrases(read(`${owner.folder}/${owner.file}`)));
-    return answers.find((answer) => hasMostOf(answer, phrases) && !isBuiltOn(answer));
+    const copied = answers.find((answer) => hasMostOf(answer, phrases) && !isBuiltOn(answer));
+    if (copied) return `most of ${copied.title}`;
+    // An exercise's own code may well export the same names as its stub.
+    const isIncluded = !owner && !isForStudents(path);
+    const answered = isIncluded && answers.find((answer) => hasExportsOf(answer, read(path)));
+    return answered ? `an answer to ${numberOf(answered.exercise)}` : undefined;
   };
 
   const [files, copies] = [new Map<string, Phrases>(), new Map<string, SolutionCopy>()];
@@ -73,9 +84,9 @@ export function chooseFiles(committed: Committed, plan: HandOutPlan): Choice {
     if (files.has(path)) return;
     refusePrivateData(path, read);
     const phrases = findPhrases(read(path));
-    const answer = solutionIn(path, phrases);
-    if (answer) copies.set(path, { path, of: numberOf(answer.exercise), neededBy });
-    if (answer && neededBy === undefined) return;
+    const has = findSecret(path, phrases);
+    if (has) copies.set(path, { path, has, neededBy });
+    if (has && neededBy === undefined) return;
     files.set(path, phrases);
     const folder = ownerOf(path)?.folder;
     if (!path.startsWith('exercises/') && isForStudents(path)) return;
@@ -109,7 +120,7 @@ function refusePrivateData(path: string, read: Committed['read']): void {
   if (what === undefined) return;
   throw new UserError(
     visible(`${path} seems to have ${what}, so nothing was handed out.`),
-    'move it out of the checkout, commit that, and run this again',
+    `don't include it in ${COURSE_FILE}, or move it elsewhere and commit. Then run this again`,
   );
 }
 
@@ -126,7 +137,10 @@ function filesNamed(
   if (paths.includes(name)) return [name];
   const inside = paths.filter((path) => liesIn(path, name));
   if (inside.length === 0)
-    throw wrong("which isn't in your last commit", 'commit it or correct that line, and');
+    throw wrong(
+      "which isn't in your last commit",
+      'commit it, or give each path its own line, without wildcards. Then',
+    );
   if (!inside.some((path) => available.has(path)))
     throw wrong("whose files aren't for your students", 'name each file that is, and');
   return inside.filter((path) => available.has(path));

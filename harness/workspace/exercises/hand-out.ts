@@ -2,13 +2,13 @@ import { existsSync, mkdirSync, readdirSync, statSync, writeFileSync } from 'nod
 import { join } from 'node:path';
 import { git, gitKnows } from '../../base/git.js';
 import { withProgress } from '../../base/progress.js';
-import { COURSE_FILE, HAND_OUT } from '../../base/hand-out-files.js';
+import { COURSE_FILE, HAND_OUT, isForStudents } from '../../base/hand-out-files.js';
 import { findPrivateHistory } from '../../base/private-data.js';
 import { UserError } from '../../base/user-error.js';
 import { ROOT } from '../system/paths.js';
 import { makeTemporaryFolder } from '../system/temporary-folder.ts';
 import { copy } from '../../base/platform/files.js';
-import { readAnswer, type Phrases } from './answer-phrases.ts';
+import { readSecrets, type Phrases } from './answer-phrases.ts';
 import { giveAways } from './give-aways.ts';
 import { type Choice, chooseFiles, type Committed } from './hand-out-choice.ts';
 import { isHandOut, rememberHandOut } from './last-hand-out.ts';
@@ -28,6 +28,8 @@ export interface MadeHandOut {
   /** What the hand-out was before, if there was one. */
   readonly before: Earlier | undefined;
   readonly choice: Choice;
+  /** The files that come with an included folder, and that the hand-out lacked until now. */
+  readonly added: readonly string[];
 }
 
 /**
@@ -57,8 +59,8 @@ export async function handOut(folder: string, { reveal = false } = {}): Promise<
   const before = existsSync(folder) && !isEmpty(folder) ? earlierIn(folder) : undefined;
   const { included = [] } = taught;
   const committed = readLastCommit(stubs);
-  const answers = exercises().map((each) =>
-    readAnswer(each, stubs.get(fileOf(each)) ?? unwrittenStub(each)),
+  const answers = exercises().flatMap((each) =>
+    readSecrets(each, stubs.get(fileOf(each)) ?? unwrittenStub(each)),
   );
   const choice = chooseFiles(committed, {
     taught: [...modules, ...outages()],
@@ -73,6 +75,10 @@ export async function handOut(folder: string, { reveal = false } = {}): Promise<
     const given = new Map(modules.map((each) => [each, phrasesOfCode(each, choice)]));
     refuseGiveAways(folder, giveAways(given, answers, before?.exercises ?? []));
   }
+  const isInFolder = (path: string) => included.some((name) => path.startsWith(`${name}/`));
+  const added = [...choice.files.keys()].filter(
+    (path) => isInFolder(path) && !isForStudents(path) && !existsSync(join(folder, path)),
+  );
   const goodRuns = await withProgress('Recording the runs to watch', async (update) => {
     const runs = [];
     for (const [nth, each] of modules.entries()) {
@@ -101,10 +107,10 @@ export async function handOut(folder: string, { reveal = false } = {}): Promise<
   git(folder, ['update-index', '--add', '-z', '--stdin'], {
     input: [...choice.files.keys()].join('\0'),
   });
-  if (git(folder, ['status', '--porcelain']) === '') return { isNew: false, before, choice };
+  if (git(folder, ['status', '--porcelain']) === '') return { isNew: false, before, choice, added };
   const author = gitKnows(folder, 'var', 'GIT_COMMITTER_IDENT') ? [] : NOBODY;
   git(folder, [...author, 'commit', '--quiet', '--no-gpg-sign', '--no-verify', '-m', HAND_OUT]);
-  return { isNew: true, before, choice };
+  return { isNew: true, before, choice, added };
 }
 
 export interface Earlier {
@@ -173,7 +179,7 @@ function earlierIn(folder: string): Earlier {
   if (found)
     throw new UserError(
       inLines(
-        `The history of ${formatPath(folder)} has ${found.what} in ${found.path}, and each clone gets that history, so nothing was handed out. Delete the repository that you've pushed it to, and push a new hand-out in its place. Students' clones keep what they have, so change any secret seed, and tell whoever looks after personal data where you teach.`,
+        `The history of ${formatPath(folder)} has ${found}. Each clone gets that history, with any other file of yours that an earlier hand-out had, so nothing was handed out. Delete the repository on the web, and push a new hand-out to the same address. Students' clones keep what they have, so replace the seed and any exam, and tell whoever looks after personal data where you teach.`,
       ),
       AGAIN,
     );

@@ -10,7 +10,7 @@ import { ROOT } from '../system/paths.js';
 import { tryToGet } from '../system/try-to-get.ts';
 import { paragraph } from '../terminal/paragraph.ts';
 import { visible } from '../terminal/visible.ts';
-import { readAnswer } from './answer-phrases.ts';
+import { readSecrets } from './answer-phrases.ts';
 import { needBlank } from './blank.ts';
 import { exercises, outages } from './catalog.ts';
 import { course } from './course.ts';
@@ -28,12 +28,16 @@ export function refuseCopies(
     ({ path, neededBy }) => neededBy !== undefined && readTextIn(handOut, path) !== read(path),
   );
   if (copy === undefined) return;
-  const { path, of, neededBy } = copy;
-  const sentences = `${path} has most of the solution of ${of}, and ${neededBy} needs that file, so students would get it. If they may, name it with include= in ${COURSE_FILE}, and hand out with --reveal.`;
-  throw new UserError(
-    paragraph(visible(sentences), undefined, ''),
-    `take the solution out, commit, then npm run update -- --hand-out ${formatPath(handOut)}`,
-  );
+  const { path, has, neededBy } = copy;
+  const again = `npm run update -- --hand-out ${formatPath(handOut)}`;
+  const [why, next] =
+    neededBy === COURSE_FILE
+      ? [`${COURSE_FILE} includes it, so students would get it.`, `if they may, ${again} --reveal`]
+      : [
+          `${neededBy} needs that file, so students would get it. If they may, name it with include= in ${COURSE_FILE}, and hand out with --reveal.`,
+          `take that code out, commit, then ${again}`,
+        ];
+  throw new UserError(paragraph(visible(`${path} has ${has}, and ${why}`), undefined, ''), next);
 }
 
 /**
@@ -53,7 +57,7 @@ export function refuseCopiesOnPages(handOut: string): void {
     (path) => `exercises/${path.replaceAll(sep, '/')}`,
   );
   const read = (path: string) => stubs.get(path) ?? readTextIn(ROOT, path);
-  const answers = exercises().map((each) => readAnswer(each, unwrittenStub(each)));
+  const answers = exercises().flatMap((each) => readSecrets(each, unwrittenStub(each)));
   const plan = { taught: [...modules, ...outages()], untaught: [], included: [], answers };
   refuseCopies(handOut, chooseFiles({ paths, read }, plan).copies, read);
 }

@@ -195,9 +195,11 @@ example('large', 'It holds, ${PRIVATE}.', { points: 5 }, () => expect(majority(6
   );
   write('week-1/hand-ins/leeada_101_9001_majority-quorum.ts', withMarker(right, HAND_IN));
   write('week-1/hand-ins/kimbob_102_9002_majority-quorum.ts', stub);
+  write('notes/draft.txt', read('solutions/00-majority-quorum/private.test.ts'));
+  write('notes/monday.md', '# Monday\n');
   write('docs/attendance.md', CLASS_LIST);
   write('Course notes.md', '# Welcome\n');
-  write('exercises/course.txt', '00\ninclude=Course notes.md\n');
+  write('exercises/course.txt', '00\ninclude=Course notes.md\ninclude=notes\n');
   await lecturer.told('grade', 'week-1/assignment.txt');
   write('.kata/playground/playground.html', SOLUTION);
   commitFiles(root);
@@ -208,8 +210,9 @@ afterAll(() => lecturer.remove());
 
 test('the hand-out says what stays behind, and takes earlier pages away', () => {
   expect(said).toMatch(
-    /students don't get them: docs\/attendance.md exercises\/00-majority-quorum\/my-answer.ts week-1\/ \(\d+ files\) exercises\/00-majority-quorum\/checks\/reference.ts \(it has most of the solution of 00\) To hand out/,
+    /students don't get them: docs\/attendance.md exercises\/00-majority-quorum\/my-answer.ts week-1\/ \(\d+ files\) exercises\/00-majority-quorum\/checks\/reference.ts \(it has most of the solution of 00\) notes\/draft.txt \(it has most of the private guarantees of 00\) To hand out/,
   );
+  expect(said).toContain('check them before you push: notes/monday.md These');
   expect(existsSync(join(handOut, 'Course notes.md'))).toBe(true);
   expect(readdirSync(join(root, '.kata/playground'))).toEqual([]);
 });
