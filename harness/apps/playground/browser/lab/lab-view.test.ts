@@ -1,5 +1,8 @@
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { drawLabStage, type LabStageState } from './lab-view.ts';
+
+// Node warns whoever reads its own localStorage.
+vi.stubGlobal('localStorage', undefined);
 
 const question = { id: 'q', question: 'Can it?', start: {}, answer: 'impossible' };
 const rightClaim = {
