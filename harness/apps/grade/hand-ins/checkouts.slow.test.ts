@@ -1,8 +1,9 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { describe, expect, test } from 'vitest';
 import { findExercise } from '../../../workspace/exercises/catalog.ts';
+import { isForeign } from '../../../workspace/exercises/foreign-code.ts';
 import { unwrittenStub } from '../../../workspace/exercises/stub-in-git.ts';
 import { makeTemporaryFolder } from '../../../workspace/system/temporary-folder.ts';
 import { checkoutsAmong, checkoutsIn, unownedQuestions } from './checkouts.ts';
@@ -318,6 +319,15 @@ describe('one person is one row', () => {
       isIncomplete: true,
     });
   });
+});
+
+test.each([ATTEMPT, dirname(ATTEMPT)])('%s comes without the answers around it', async (named) => {
+  const ada = folderWith({ [`exercises/${QUORUM}`]: 'q', [`exercises/${ATTEMPT}`]: 'a' });
+  const { checkouts } = await checkoutsIn(join(ada, 'exercises', named));
+  const folder = checkouts[0]!.folder as string;
+  expect(readdirSync(folder)).toEqual([dirname(ATTEMPT)]);
+  expect(readFileSync(join(folder, ATTEMPT), 'utf8')).toBe('a');
+  expect(isForeign(folder)).toBe(true);
 });
 
 describe("a room's list", () => {
