@@ -96,7 +96,7 @@ function remarksOnLateness(
         ? `Attempts after ${formatAttemptTime(deadline)} are late.`
         : `The deadline in ${paths.settings} has no effect, because only Blackboard's download says when an attempt was sent.`),
     latePenalty !== undefined &&
-      `Each exercise that's marked 'sent late' in ${paths.marks} loses ${latePenalty.endsWith('%') ? `${latePenalty} of its maximum` : `${latePenalty} points`}, unless its row has a 'penalty'. If your platform has a late policy, turn that off, or students lose points twice.`,
+      `Each exercise that's marked 'late' in ${paths.marks} loses ${latePenalty.endsWith('%') ? `${latePenalty} of its maximum` : `${latePenalty} points`}, unless its row has a 'penalty'. If your platform has a late policy, turn that off, or students lose points twice.`,
   ].filter((it) => it !== false);
 }
 

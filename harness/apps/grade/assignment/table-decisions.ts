@@ -13,6 +13,7 @@ import {
   saysExcused,
 } from '../marks/decisions.ts';
 import { type ChosenCandidate, findChosen } from '../questions/answers.ts';
+import type { Timing } from '../questions/late-work.ts';
 import type { GradeRecord } from '../record/uploads.ts';
 import { lineError } from '../sheet.ts';
 import { type AssignmentFile, SCORE_EXAMPLE } from './assignment-file.ts';
@@ -91,12 +92,16 @@ function decide(
   });
   const groups = Map.groupBy(all, ({ filesKey }) => filesKey);
   const groupOf = ({ filesKey }: CurrentVersion) => groups.get(filesKey) ?? [];
+  const timings = new Map(found.checkouts.map((it) => [it.checkout, it.timingOf]));
+  const timingOf = ({ person, exercise }: CurrentVersion) =>
+    timings.get(person.checkout)?.(exercise.id);
   const doubts = all.flatMap((it) => {
     const earlier = findEarlierDecision(file, it, filled);
     const text =
       findDisagreement(file, it, groupOf(it)) ??
       earlier ??
-      findPartnersDecision(file, it, groupOf(it));
+      findPartnersDecision(file, it, groupOf(it)) ??
+      findUnclearPenalty(it, timingOf(it), settings);
     return text
       ? { checkout: it.person.checkout, id: it.exercise.id, text, isAboutEarlier: text === earlier }
       : [];
@@ -110,14 +115,16 @@ function decide(
   );
   const latePenaltyOf = findLatePenalties(settings, found, maximums);
   return {
-    corrections: all.map((it) => correctionOf(it, groupOf(it), latePenaltyOf(it))),
+    corrections: all.map((it) =>
+      correctionOf(it, groupOf(it), timingOf(it)?.isLate ? latePenaltyOf(it) : undefined),
+    ),
     scales,
     doubts: [...doubts, ...misplaced],
   };
 }
 
 /**
- * Returns a function that gives the points which a version loses by the line `late` in `assignment.txt`.
+ * Returns a function that gives the points which a late version loses by the line `late` in `assignment.txt`.
  *
  * @throws UserError if only a deadline could say who was late, and there's none
  */
@@ -132,11 +139,18 @@ function findLatePenalties(
       "assignment.txt has a penalty for late work, but Blackboard's download doesn't say who was late.",
       `add a line such as '${DEADLINE_EXAMPLE}' to that file, and run this again`,
     );
-  const timings = new Map(checkouts.map(({ checkout, timingOf }) => [checkout, timingOf]));
-  return ({ person, exercise: { id } }) =>
-    timings.get(person.checkout)?.(id).isLate
-      ? pointsIn(latePenalty, maximums.get(id)!)
-      : undefined;
+  return ({ exercise: { id } }) => pointsIn(latePenalty, maximums.get(id)!);
+}
+
+/** The line `late` can't apply to a file that may be the punctual one of two. */
+function findUnclearPenalty(
+  version: DecidedVersion,
+  timing: Timing | undefined,
+  { latePenalty }: AssignmentFile,
+): string | undefined {
+  if (!latePenalty || !timing?.isUnclear || cellOf(version, 'penalty') !== undefined)
+    return undefined;
+  return `One of the files for ${numberOf(version.exercise)} came late, but we can't tell whether it's the one that counts. If it is, write ${latePenalty} into this row's 'penalty', and otherwise 0.`;
 }
 
 /** @throws UserError if a cell can't be read */

@@ -121,7 +121,8 @@ function currentRows(
     const texts = questions
       .filter(({ exercise: id = exercise.id, heading }) => id === exercise.id && !heading)
       .map(({ text }) => text);
-    const handIn = checkouts.find((each) => each.checkout === checkout);
+    const timing = checkouts.find((each) => each.checkout === checkout)?.timingOf?.(exercise.id);
+    const lateness = timing?.isLate ? 'late' : timing?.isUnclear ? 'unclear' : '';
     const final = exercises.some(hasMark) ? `${grade.points} of ${grade.of}` : '';
     return {
       person: name,
@@ -130,7 +131,7 @@ function currentRows(
       question: [...new Set(texts)].join(' ').replaceAll(/\s+/g, ' '),
       ...offerOf(open.find((question) => question.key === filesKey)),
       key,
-      'sent late': hasMark(grade) && handIn?.timingOf?.(exercise.id).isLate ? 'late' : '',
+      'sent late': hasMark(grade) ? lateness : '',
       'final mark': questions.length > 0 ? 'withheld' : final,
     };
   });

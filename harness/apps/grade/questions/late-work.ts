@@ -7,6 +7,7 @@ import {
   compareSubmissionTimes,
   type HandedInAttempt,
   isUntouched,
+  mayDifferInLateness,
   readHandedInCode,
 } from '../hand-ins/work.ts';
 import type { EnrolledRow } from '../roster/match-roster.ts';
@@ -16,6 +17,8 @@ import type { OwnerQuestion } from './owners.ts';
 /** What's known about when somebody sent an exercise. */
 export interface Timing {
   readonly isLate: boolean;
+  /** Whether one of several versions was late, and nothing says which. Any of them may be the one that counts. */
+  readonly isUnclear?: boolean;
   /** The time of the attempt that counts, if it replaces other code, and nothing says whether it was late. */
   readonly doubtedTime?: number | undefined;
 }
@@ -27,6 +30,16 @@ function findTiming(
   deadline: number | undefined,
 ): Timing {
   const isLate = ({ way }: Pick<HandedInAttempt, 'way'>) => isLateUpload(way, deadline);
+  const versions = row.attempts.filter(({ exercise }) => exercise.id === counted?.exercise.id);
+  const hasRival = (one: HandedInAttempt) =>
+    versions.some(
+      (other) =>
+        readHandedInCode(other) !== readHandedInCode(one) &&
+        compareSubmissionTimes(one, other) === 0 &&
+        mayDifferInLateness(one, other, row.isLate),
+    );
+  if (counted && (row.isLate || versions.some(isLate)) && hasRival(counted))
+    return { isLate: false, isUnclear: true };
   const upload = counted && uploadOn(counted.way);
   if (!counted || !upload) {
     // The instructor may have unpacked or retyped an upload that couldn't be read.
@@ -34,7 +47,6 @@ function findTiming(
     const standsIn = sent.length > 0 && sent.every((it) => it.attempts.length === 0 && isLate(it));
     return { isLate: standsIn || row.isLate === true };
   }
-  const versions = row.attempts.filter(({ exercise }) => exercise.id === counted.exercise.id);
   const same = versions.filter((it) => readHandedInCode(it) === readHandedInCode(counted));
   // Code that was there in time isn't late because it came again.
   if (isLate(counted) !== undefined) return { isLate: !same.some((it) => isLate(it) === false) };

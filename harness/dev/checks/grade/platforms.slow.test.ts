@@ -179,6 +179,34 @@ describe('late work', () => {
     expect(await grade()).toEqual(asked('Which counts', 'Bob 70'));
   });
 
+  test.each([
+    [
+      'two downloads from Moodle',
+      exportMoodle,
+      '1/Ada_101_assignsubmission_file/',
+      '2/Ada_101_assignsubmission_file/',
+    ],
+    ['an email and a download', exportCanvas, 'Ada/', 'ada_LATE_101_901_'],
+  ])(
+    "only loses assignment.txt's penalty if it counts, with %s",
+    async (_, exportList, punctual, late) => {
+      exportList();
+      course.write(FILE, '00\nlate=10%');
+      handIn(punctual, 70);
+      handIn(late, 100);
+      await grade();
+      const letterOf = (points: number) =>
+        new RegExp(`(\\w): ${points} of`).exec(course.read(MARKS).join())![1]!;
+      const [earlier, later] = [letterOf(70), letterOf(100)];
+      fill('Ada', { mark: earlier });
+      expect(await grade()).toEqual(asked("write 10% into this row's 'penalty'", 'Bob 70'));
+      fill('Ada', { penalty: 0 });
+      expect(await grade()).toEqual(settled('Ada 70, Bob 70'));
+      fill('Ada', { mark: later, penalty: '10%' });
+      expect(await grade()).toEqual(settled('Ada 90, Bob 70'));
+    },
+  );
+
   test('in Blackboard is known by the class list', async () => {
     exportMoodle();
     handIn('Kata_ada_attempt_2026-05-07-14-30-00_', 20);
