@@ -37,6 +37,7 @@ const UploadedMark = v.strictObject({
   parts: readonlyList(UploadedPart),
 });
 
+/** A mark that `upload.csv` or `full-upload.csv` had. */
 export type SentMark = v.InferOutput<typeof SentMark>;
 const SentMark = v.strictObject({
   student: FilledText,
@@ -45,17 +46,6 @@ const SentMark = v.strictObject({
   replaced: v.optional(FiniteNumber),
   /** Only Canvas has columns. Moodle gives a student another id in each assignment instead. */
   column: v.optional(FilledText),
-});
-
-/** The marks that uploads had, as upload-history.ts needs them. */
-export type UploadHistory = v.InferOutput<typeof UploadHistory>;
-const UploadHistory = v.strictObject({
-  earlier: readonlyList(SentMark),
-  latest: readonlyList(SentMark),
-  /** Whether each run of the latest upload has had open questions. */
-  isDraft: v.boolean(),
-  /** The ids of the students who had an open question, and the digests of the code whose owner was in doubt. */
-  awaited: readonlyList(FilledText),
 });
 
 export type GradeRecord = v.InferOutput<typeof GradeRecord>;
@@ -73,7 +63,8 @@ const GradeRecord = v.strictObject({
       rows: readonlyList(readonlyList(v.string())),
     }),
   ),
-  uploads: v.optional(UploadHistory),
+  /** Oldest first. */
+  uploads: v.optional(readonlyList(SentMark)),
 });
 
 export function toUploadedMark(
@@ -122,7 +113,7 @@ export function recordTable(file: string, cells: Pick<GradeRecord, 'shown' | 'ta
 export function recordUploads(
   file: string,
   marks: readonly UploadedMark[],
-  uploads: UploadHistory | undefined,
+  uploads: readonly SentMark[] | undefined,
 ): void {
   const keyOf = (each: UploadedMark) => `${uploadSubjectOf(each)} ${each.mark}`;
   const renewed = new Set(marks.map(keyOf));

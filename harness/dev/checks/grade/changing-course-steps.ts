@@ -126,6 +126,9 @@ function gradeTwoNewcomers(points: number): Step {
       const [first, second] = newcomersIn(course) as [Classmate, Classmate];
       await handInAndGrade(course, desk, first, points);
       course.enter(first, 33);
+      // Neither a run that adds nothing nor one with new work may undo that.
+      course.paperwork.isListStale = true;
+      await gradeAndImport(course, desk);
       course.paperwork.isListStale = true;
       await handInAndGrade(course, desk, second, points);
       expect(course.cellOf(second), `${second}'s mark arrives`).toBe(points);

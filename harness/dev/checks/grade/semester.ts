@@ -1,6 +1,5 @@
 // The model of a semester, and the steps that can happen in it. It knows assignments, versions and decisions, but no file
 // and no option. A `GradingDesk` turns the lecturer's actions into files and command lines.
-import { isDeepStrictEqual } from 'node:util';
 import fc from 'fast-check';
 import { expect } from 'vitest';
 
@@ -17,10 +16,9 @@ export type Decision = readonly [cell: 'mark' | 'penalty' | 'score', value: numb
 /** The marks in an upload or a total. */
 export type Marks = readonly { student: string; week: string; mark: number }[];
 
-/** The marks that a run offers for import, and whether it has open questions. */
+/** The marks that a run offers for import. */
 export interface Offer {
   readonly upload: Marks;
-  readonly asks: boolean;
 }
 /** What the lecturer gets wrong in one run. */
 export type LecturersSlip = 'no settings' | 'an old list' | 'no import' | 'a deleted marks.csv';
@@ -80,8 +78,8 @@ class StudentWork {
 export class Semester {
   readonly story: SemesterStory;
   readonly graded = new Set<Week>();
-  /** The last run of each week, unless its results have gone. */
-  readonly offers = new Map<Week, Offer>();
+  /** The weeks that were graded, unless their results have gone. */
+  readonly recorded = new Set<Week>();
   /** The weeks with decisions that no run has seen. */
   readonly edited = new Set<Week>();
   readonly #works = new Map<string, StudentWork>();
@@ -176,7 +174,8 @@ function gradeAndImport(week: Week, overwrites: boolean, slip: LecturersSlip | u
     (semester) =>
       semester.handedIn(week).length > 0 &&
       (!forgets || (semester.graded.size > 0 && !semester.graded.has(week))) &&
-      (slip !== 'a deleted marks.csv' || (semester.offers.has(week) && !semester.edited.has(week))),
+      (slip !== 'a deleted marks.csv' ||
+        (semester.recorded.has(week) && !semester.edited.has(week))),
     async (semester, desk) => {
       const offer = await desk.grade(week, overwrites ? semester.handedIn(week) : [], slip);
       expect(offer === undefined, 'a run stops exactly if it has no settings').toBe(forgets);
@@ -205,25 +204,17 @@ function gradeAndImport(week: Week, overwrites: boolean, slip: LecturersSlip | u
 function gradeWithOldList(week: Week): Step {
   return step(
     `grade ${week}, with an old list`,
-    ({ offers }) => offers.has(week),
+    ({ recorded }) => recorded.has(week),
     async (semester, desk) => {
       const offer = (await desk.grade(week, [], 'an old list'))!;
-      const last = semester.offers.get(week)!;
-      const works = STUDENTS.map((student) => semester.work(week, student));
-      const hasNewcomer = works.some((it) => it.shown === undefined && it.version !== undefined);
-      // The run says that it replaces the last upload, which may have had open questions or the very same marks.
-      const replacesLast =
-        !hasNewcomer &&
-        (last.asks ||
-          offer.upload.every((row) => last.upload.some((it) => isDeepStrictEqual(it, row))));
       for (const student of STUDENTS) {
         const work = semester.work(week, student);
         const mark = semester.markOf(week, student);
         const uploaded = offer.upload.find((row) => row.student === student)?.mark;
-        if (work.wasUploaded && !replacesLast)
+        if (work.wasUploaded)
           expect(uploaded, 'a mark that may have been changed since stays out').toBeUndefined();
         else if (uploaded !== undefined) expect(uploaded, 'the mark is right').toBe(mark);
-        else if (!work.wasUploaded && work.cell === undefined && !desk.mayAsk(week, student))
+        else if (work.cell === undefined && !desk.mayAsk(week, student))
           expect(mark, 'a new mark is uploaded').toBeUndefined();
         work.cell = uploaded ?? work.cell;
       }
@@ -233,7 +224,7 @@ function gradeWithOldList(week: Week): Step {
 }
 
 function rememberRun(semester: Semester, week: Week, offer: Offer): void {
-  semester.offers.set(week, offer);
+  semester.recorded.add(week);
   semester.edited.delete(week);
   for (const student of STUDENTS) {
     const work = semester.work(week, student);
@@ -259,8 +250,8 @@ const makeTotal = step(
 const handOver = step(
   'a second marker takes over',
   ({ graded }) => graded.size > 0,
-  ({ offers }, desk) => {
-    offers.clear();
+  ({ recorded }, desk) => {
+    recorded.clear();
     desk.handOver!();
   },
 );

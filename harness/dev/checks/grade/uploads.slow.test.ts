@@ -43,6 +43,9 @@ async function uploads(...options: string[]): Promise<string> {
     .map((name) => `week/results/${name}`)
     .filter((file) => existsSync(join(course.home, file)));
   expect(said.includes('import week/results/full-upload.csv'), said).toBe(files.length > 1);
+  expect(/(Import|no need to import) week\/results\/upload\.csv/.test(said), said).toBe(
+    files.length === 1,
+  );
   const marksIn = (file: string) =>
     course.read(file).flatMap((row) => {
       const name = row.find((cell) => NAMES.includes(cell));
@@ -71,14 +74,14 @@ describe.each(['Canvas', 'Moodle'] as const)(
     beforeEach(() => exportList());
 
     test('later work is uploaded alone, and no mark that was never imported is lost', async () => {
-      expect([await uploads(), await uploads()]).toEqual(['Ada 20', 'Ada 20']);
+      expect([await uploads(), await uploads()]).toEqual(['Ada 20', '/ Ada 20']);
       handIn('Bob', 20);
       expect(await uploads()).toBe('Bob 20 / Ada 20, Bob 20');
-      expect(await uploads()).toBe('Bob 20 / Ada 20, Bob 20');
+      expect(await uploads()).toBe('/ Ada 20, Bob 20');
       handIn('Cy', 70);
       expect(await uploads()).toBe('Cy 70 / Ada 20, Bob 20, Cy 70');
       exportList('33');
-      expect(await uploads()).toBe('Cy 70 / Bob 20, Cy 70');
+      expect(await uploads()).toBe('/ Bob 20, Cy 70');
       exportList('33', '20', '70');
       expect(await uploads()).toBe('');
       exportList();
@@ -89,7 +92,7 @@ describe.each(['Canvas', 'Moodle'] as const)(
       await uploads();
       fill('Ada', { mark: 60 });
       expect((await course.grade(FILE)).said).toContain(
-        'Changed since an earlier upload: Ada (101) had 20, and gets 60. In 00, the correction (60) is new.',
+        'Changed since an earlier upload: Ada (101) from 20 to 60.',
       );
       expect(await uploads('--overwrite')).toBe('/ Ada 60');
       expect(await uploads('--overwrite', '101')).toBe('Ada 60');
@@ -104,22 +107,33 @@ describe.each(['Canvas', 'Moodle'] as const)(
       expect(await uploads('--overwrite')).toBe('/ Ada 70');
     });
 
-    test('the runs that settle open questions make one upload', async () => {
+    test('after the runs that settle open questions, one file has all marks', async () => {
       course.write('week/hand-ins/Bob/work.rar', 'Rar!');
       handIn('stranger', 70);
       expect(await uploads()).toBe('Ada 20 ?');
       fill('Ada', { mark: 60 });
       fill('stranger', { mark: 'A' });
-      expect(await uploads()).toBe('Ada 60, Cy 70 ?');
+      expect(await uploads()).toBe('Cy 70 / Ada 60, Cy 70 ?');
       handIn('Bob', 100);
-      expect(await uploads()).toBe('Ada 60, Bob 100, Cy 70');
+      expect(await uploads()).toBe('Bob 100 / Ada 60, Bob 100, Cy 70');
     });
 
-    test("a question that stays open doesn't let later work bring everybody back", async () => {
+    test('a correction on the platform after an import midway survives the next run', async () => {
       course.write('week/hand-ins/Bob/work.rar', 'Rar!');
+      expect(await uploads()).toBe('Ada 20 ?');
+      // The lecturer imports that, and gives Ada 33 on the platform. Their list shows neither.
+      fill('Bob', { mark: 50 });
+      expect(await uploads()).toBe('Bob 50 / Ada 20, Bob 50');
+      exportList('33');
+      expect(await uploads()).toBe('/ Bob 50');
+    });
+
+    test('a mark that only the full upload had is named when it changes back', async () => {
       await uploads();
-      handIn('Cy', 20);
-      expect(await uploads()).toBe('Cy 20 / Ada 20, Cy 20 ?');
+      fill('Ada', { mark: 60 });
+      await uploads();
+      fill('Ada', { mark: 20 });
+      expect((await course.grade(FILE)).said).toContain('Ada (101) from 60 to 20.');
     });
 
     test('a run that fails changes nothing, and leaves neither file', async () => {
@@ -129,7 +143,7 @@ describe.each(['Canvas', 'Moodle'] as const)(
       course.write(FILE, 'sead=4');
       expect(await uploads()).toBe('?');
       course.write(FILE, '00');
-      expect(await uploads()).toBe('Bob 70 / Ada 20, Bob 70');
+      expect(await uploads()).toBe('/ Ada 20, Bob 70');
     });
 
     test('a folder of 0.16.0 gives the same upload in its first run, and is protected from then on', async () => {
@@ -166,7 +180,7 @@ describe('a deleted marks.csv', () => {
   test('comes back with its corrections, penalties, scores and answers', async () => {
     const before = textOf(MARKS);
     takeAway(MARKS);
-    expect(await uploads()).toBe('Ada 75, Bob 35');
+    expect(await uploads()).toBe('/ Ada 75, Bob 35');
     expect(textOf(MARKS)).toBe(before);
   });
 
@@ -203,18 +217,18 @@ test("Moodle gets its comments back as they came, and a name that's a formula ke
         [101, '=Ada', 100, '', cell],
       ]),
     );
-  const uploadedRow = async () => {
+  const uploadedRow = async (file: string) => {
     await course.grade(FILE);
-    return parse(textOf('week/results/upload.csv'))[1]!;
+    return parse(textOf(`week/results/${file}`))[1]!;
   };
   course.write(FILE, '00 score=oral of=10 share=50%');
   exportWith(comment);
   await course.grade(FILE);
   fill('Ada', { score: 10 });
-  const row = await uploadedRow();
+  const row = await uploadedRow('upload.csv');
   const parts =
     '[Kata 00: The code has 20 of 100 points and counts 50%, while the oral has 10 of 10 and counts 50%.]';
   expect(row).toEqual(['101', "'=Ada", '60', '', `${comment} ${parts}`]);
   exportWith(row[4]!);
-  expect(await uploadedRow()).toEqual(row);
+  expect(await uploadedRow('full-upload.csv')).toEqual(row);
 });

@@ -87,7 +87,9 @@ test('the page shows what its class gets, from the download to late work', async
   expectShown('docs/teaching/decisions.md', 'candidates', candidates.replace(' | ', '\n'));
   save(resolve(standing, files, 'mended.ts'), clock);
   fill('Ada', '00', 'mark', '85%');
-  expect(await runAbove('with-roster')).toMatch(/Ada .* 185\/200\n Kim, Bob .* 200\/200/);
+  const settled = await runAbove('two-uploads');
+  expect(settled).toMatch(/Ada .* 185\/200\n Kim, Bob .* 200\/200/);
+  expectShown('docs/teaching/grading.md', 'two-uploads', settled);
 
   exportList(185, 200, 200);
   fill('Ada', '00', 'mark', '90');
