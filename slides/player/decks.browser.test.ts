@@ -14,6 +14,7 @@ import { IN_PAGE } from './in-page.ts';
 import { findLabElements, splitStops } from './lab-slide.ts';
 import { runScene, type Scene, untouched } from '../scenes/scene.ts';
 import { scenes } from '../scenes/scenes.ts';
+import { LAB_EVENT } from '../../harness/web/room-player.ts';
 import { tell, type Retelling } from '../../harness/web/stage/storyboard.ts';
 import { ROOT } from '../../harness/workspace/system/paths.js';
 import { makeTemporaryFolder } from '../../harness/workspace/system/temporary-folder.ts';
@@ -115,6 +116,23 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
       expect(await page.locator('.present #stops .on').count()).toBe(presses + 1);
       await turnTo('02-quorum-reads', '<space-time-story', 0);
       expect(await page.locator('.present #stops .on').count()).toBe(1);
+    });
+
+    test('a lab that gets other settings while it reaches a stop shows their run', async () => {
+      const readFigures = () => page.locator('.present #figures b').allInnerTexts();
+      await turnTo('02-quorum-reads', '<live-lab', 1);
+      const ofStop = await readFigures();
+      await page.locator('.present label', { hasText: /^local$/ }).click();
+      const chosen = await readFigures();
+      expect(chosen).not.toEqual(ofStop);
+      const labs = JSON.stringify(await page.evaluate('roomPlayer.readLabs()'));
+      await turnTo('02-quorum-reads', '<live-lab', 0);
+      // A public screen that has just been reloaded does this.
+      await page.evaluate(
+        `document.addEventListener('${LAB_EVENT}', () => roomPlayer.showLabs(${labs}), { once: true })`,
+      );
+      await turnTo('02-quorum-reads', '<live-lab', 1);
+      expect(await readFigures()).toEqual(chosen);
     });
 
     test('a question appears without the ones before it', async () => {

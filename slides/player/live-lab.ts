@@ -143,10 +143,14 @@ class LiveLab extends HTMLElement {
 
   async #simulate(settings: LabSettings): Promise<void> {
     this.#settings = settings;
+    // A public screen may answer this event with the instructor's settings, whose run then ends before this one.
     document.dispatchEvent(new Event(LAB_EVENT));
+    const isOutdated = () => settings !== this.#settings;
     try {
-      this.#bench!.showOutcome(dropSmallPrint(await this.#run(settings)));
+      const outcome = await this.#run(settings);
+      if (!isOutdated()) this.#bench!.showOutcome(dropSmallPrint(outcome));
     } catch (error) {
+      if (isOutdated()) return;
       this.#part('trouble').textContent = sentenceOf(error);
       this.#bench!.showTrouble();
     }
