@@ -217,6 +217,29 @@ describe('somebody who has joined twice, and is merged,', () => {
     expect(leftOut.join()).toContain('majority-quorum (2).ts');
   });
 
+  test("has the points of the better browser's file, also after a restart", () => {
+    const third = { [quorum.id]: 'const size = 3;' };
+    handIn('Carl', first, { points: 10 });
+    handIn('Carl', second, { ...again, points: 100 });
+    merge();
+    handIn('Carl', third, { points: 20 });
+    startRoom();
+    report('Carl', third, { points: 20 });
+    expect(readRows()).toEqual(['"Carl","p02-carl",100,""']);
+    handIn('Carl', first, { ...again, points: 10 });
+    expect(readRows()).toEqual(['"Carl","p02-carl",20,""']);
+  });
+
+  test("gets points that come after a hand-in, and none of the other browser's", () => {
+    report('Carl', {});
+    handIn('Carl', second, again);
+    merge();
+    report('Carl', second, { ...again, points: 100 });
+    report('Carl', {}, { points: 0 });
+    report('Carl', second, { ...again, points: 100 });
+    expect(readRows()).toEqual(['"Carl","p01-carl",100,""']);
+  });
+
   test('is asked again for code that only the second browser has', () => {
     handIn('Carl', first);
     report('Carl', second, again);

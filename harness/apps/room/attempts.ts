@@ -3,8 +3,8 @@
 // after a crash, and room.csv has everybody's points for a spreadsheet.
 //
 // Somebody who has been merged may hand in from several laptops, and none of those may replace another's files. So the
-// first laptop's files lie in `exercises/`, and the others' beside that, with names such as `paxos (2).ts`. If one of
-// those would earn more points, `npm run grade` asks which counts.
+// files of the first laptop in their entry lie in `exercises/`, and the others' beside that, with names such as
+// `paxos (2).ts`. If one of those would earn more points, `npm run grade` asks which counts, and room.csv has those points.
 import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync } from 'node:fs';
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
@@ -25,8 +25,8 @@ import {
 import { digestFiles, digestHandedInFile, listChanged } from './hand-in.ts';
 import { digestOfKey } from './names.ts';
 import type { CollectionTally } from './overview.ts';
-import type { CodeDigests, HandedIn } from './report.ts';
-import { bestPoints, type Person, type Room } from './room.ts';
+import type { CodeDigests, HandedIn, RoomReport } from './report.ts';
+import { bestPoints, countPoints, type Person, type Room } from './room.ts';
 import { compareNames } from './typed-name.ts';
 import { LIMITS } from '../../teaching/attempt/limits.ts';
 import { remove } from '../../base/platform/files.js';
@@ -117,11 +117,11 @@ export class Attempts {
     const reports = this.#room.reportsOf(who);
     const isDone = reports.every((report) => this.#holdsCodeOf({ ...person, report }, known));
     // The tests may finish after a hand-in, and their points count as long as they're about the collected code.
-    const points = {
-      ...known.points,
-      ...(isDone ? omit(person.points, this.#listStartedOver(person)) : {}),
-    };
-    const latest = { ...named, points, isDone, ...(isDone ? { tooLong: [] } : {}) };
+    const points = isDone ? omit(person.points, this.#listStartedOver(person)) : {};
+    const counted = this.#room.isMerged(who)
+      ? this.#countLaptop(named, person.report)
+      : { ...named, points: { ...known.points, ...points } };
+    const latest = { ...counted, isDone, ...(isDone ? { tooLong: [] } : {}) };
     this.#people.set(who, latest);
     if (!isDeepStrictEqual(latest, known)) this.saveLists();
   }
@@ -137,15 +137,21 @@ export class Attempts {
     const laptop = digestOfKey(person.report.key);
     const known = withLaptops(this.#people.get(who) ?? this.#newcomer(who, name, laptop), [laptop]);
     const startedOver = this.#listStartedOver(person, digestFiles(files));
+    const before = this.#digestFilesOf(known, laptop);
+    const changed = listChanged(digestFiles(files), before);
     this.#digests.delete(known.folder);
     mkdirSync(join(this.folder, known.folder), { recursive: true });
     for (const [id, code] of Object.entries(omit(files, startedOver))) {
       const task = this.#room.tasks.get(id);
       if (task !== undefined) this.#keep(code, known, laptop, task);
     }
+    const earned = omit(points, startedOver);
+    // A merged person's points may come from another laptop, unless this one has changed the file.
+    const counted = this.#room.isMerged(who)
+      ? this.#countLaptop(known, person.report, pick(earned, changed))
+      : { ...known, points: { ...known.points, ...earned } };
     this.#people.set(who, {
-      ...known,
-      points: { ...known.points, ...omit(points, startedOver) },
+      ...counted,
       isDone: tooLong.length === 0,
       tooLong: tooLong.flatMap((id) => this.#room.tasks.get(id)?.file ?? []),
     });
@@ -207,7 +213,22 @@ export class Attempts {
       }
     this.#digests.delete(to.folder);
     const tooLong = [...new Set([from, to].flatMap((each) => each.tooLong ?? []))];
-    return { ...merged, tooLong, points: bestPoints([from.points, to.points]) };
+    return withPoints(
+      { ...merged, tooLong },
+      { ...pointsByLaptopOf(from), ...pointsByLaptopOf(to) },
+    );
+  }
+
+  /** Records the points of a merged person's laptop: `more`, and those of its report if they're about its collected file. */
+  #countLaptop(known: Collected, report: RoomReport, more: Collected['points'] = {}): Collected {
+    const laptop = digestOfKey(report.key);
+    const held = this.#digestsOf(known)[laptopsOf(known).indexOf(laptop)];
+    if (held === undefined) return known;
+    const task = this.#room.tasks.get(report.exercise ?? '');
+    const isCollected = task !== undefined && held[task.id] === report.digests?.[task.id];
+    const all = pointsByLaptopOf(known);
+    const own = { ...all[laptop], ...more, ...(isCollected ? countPoints(task, report) : {}) };
+    return withPoints(known, { ...all, [laptop]: own });
   }
 
   /** Removes an entry's files. Its folder only goes if the instructor has put nothing else there. */
@@ -348,6 +369,17 @@ function withLaptops(entry: Collected, more: readonly string[]): Collected {
   return added.length === 0 ? entry : { ...entry, laptops: [...laptopsOf(entry), ...added] };
 }
 
+type PointsByLaptop = NonNullable<Collected['pointsByLaptop']>;
+
+function pointsByLaptopOf(entry: Collected): PointsByLaptop {
+  const [first = entry.who] = laptopsOf(entry);
+  return entry.pointsByLaptop ?? { [first]: entry.points };
+}
+
+function withPoints(entry: Collected, pointsByLaptop: PointsByLaptop): Collected {
+  return { ...entry, pointsByLaptop, points: bestPoints(Object.values(pointsByLaptop)) };
+}
+
 /** Where a laptop's file for an exercise lies in the collection. */
 function pathOf(entry: Collected, laptop: string, { id, file }: Exercise): string {
   const number = laptopsOf(entry).indexOf(laptop) + 1;
@@ -362,6 +394,10 @@ function digestStarts(exercise: Exercise): readonly string[] {
 
 function omit<T>(byId: Readonly<Record<string, T>>, ids: readonly string[]): Record<string, T> {
   return Object.fromEntries(Object.entries(byId).filter(([id]) => !ids.includes(id)));
+}
+
+function pick<T>(byId: Readonly<Record<string, T>>, ids: readonly string[]): Record<string, T> {
+  return Object.fromEntries(Object.entries(byId).filter(([id]) => ids.includes(id)));
 }
 
 function hasNoCode({ report: { digests } }: Person): boolean {

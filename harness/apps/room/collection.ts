@@ -27,6 +27,8 @@ const Collected = v.object({
   tooLong: v.optional(readonlyList(v.string())),
   /** For somebody who has been merged: the ids of the laptops that have handed in, in the order of their files' numbers. */
   laptops: v.optional(readonlyList(v.string())),
+  /** For somebody who has been merged: the points of each laptop's files, by its id. `points` has the best of these. */
+  pointsByLaptop: v.optional(v.record(v.string(), v.record(v.string(), v.number()))),
 });
 
 /** The contents of the file `COLLECTION`. */

@@ -92,6 +92,10 @@ export class Room {
     return this.#laptops.ownerOf(who);
   }
 
+  isMerged(who: string): boolean {
+    return this.#laptops.merged.some((each) => each.who === who);
+  }
+
   /** The latest report of each of somebody's laptops that's awake. */
   reportsOf(who: string): readonly RoomReport[] {
     return this.#laptops.reportsOf(who, this.day.now() - AWAY_MS);
@@ -338,7 +342,10 @@ function describeNews({ name, points, askedAt, isHelped, at }: AttendeeProgress)
 }
 
 /** A report's points under its exercise's id, or nothing if no test has run. Older releases only send verdicts. */
-function countPoints(task: CheckedExercise, { verdicts, points }: RoomReport): Person['points'] {
+export function countPoints(
+  task: CheckedExercise,
+  { verdicts, points }: RoomReport,
+): Person['points'] {
   if (points !== undefined) return { [task.id]: points };
   if (Object.keys(verdicts).length === 0) return {};
   const held = task.guarantees.filter(({ id }) => verdicts[id] === 'holds');
