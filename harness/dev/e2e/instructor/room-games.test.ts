@@ -133,6 +133,16 @@ describe.skipIf(lacksChromium)('a room in several windows', () => {
     await projector.locator('body[data-stop] #stage[data-fragment="1"]').waitFor();
   });
 
+  test("at 1024 px, the instructor's bar has the whole address and the stop", async () => {
+    const usual = desk.viewportSize()!;
+    await desk.setViewportSize({ width: 1024, height: 768 });
+    const cutOff =
+      await desk.evaluate(`[...document.querySelectorAll('.site-bar, #entrance, #where')]
+      .filter((each) => each.scrollWidth > each.clientWidth).map((each) => each.innerText)`);
+    await desk.setViewportSize(usual);
+    expect(cutOff).toEqual([]);
+  });
+
   test("an attendee's tabs share their name, their wishes and their place", async () => {
     const ada = await browser.newContext({ reducedMotion: 'reduce' });
     const [first, second] = [await ada.newPage(), await ada.newPage()];
