@@ -19,6 +19,8 @@ interface Claim {
 }
 
 const DECK_LINK = /\]\([./]*slides[\\/]([^#)]+)\.md(?:#([^)]+))?\)/;
+/** `finish 02` or `discuss 02`, also as `discussing 02`, `discussion of 02` or `discussion: 02`. */
+const VERB_AND_OBJECT = /^(finish|discuss)(?:ing|ion(?: of| on| about)?)?:? ([^,:]+)/;
 const STOP_BEFORE = /\bstop before \[.*?\]\([^#)]*#([^)]+)\)/i;
 /** `question 2`, `questions 1, 2 and 4`, or `no questions`. */
 const NAMED_QUESTIONS = /\bno questions?\b|\bquestions? \d+(?:(?:,? and |, ?| & )\d+)*/i;
@@ -81,7 +83,7 @@ function claimExercise(
   earlier: readonly Claim[],
 ): Claim | undefined {
   const words = plainWordsOf(row.what).toLowerCase();
-  const [, verb, object = ''] = /^(finish|discuss):? ([^,:]+)/.exec(words) ?? [];
+  const [, verb, object = ''] = VERB_AND_OBJECT.exec(words) ?? [];
   const number = readLeadingNumber(object);
   // Two exercises may share a number, and then the one that was taught last is meant.
   const taught = earlier.map((each) => each.topic).toReversed();

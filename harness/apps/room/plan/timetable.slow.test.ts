@@ -157,6 +157,10 @@ describe("an instructor's own table", () => {
   test.for([
     ['Discuss exercise 2', 'Question 2'],
     ['Discuss 2 in pairs', 'Question 2'],
+    ['Discussion of 02', 'Question 2'],
+    ['Discussion: 02', 'Question 2'],
+    ['Discussing exercise 2', 'Question 2'],
+    ['Discussion of 2 outages', 'Discussion of 2 outages'],
     ['Discuss 2 outages', 'Discuss 2 outages'],
     ['Discuss 10 minutes', 'Discuss 10 minutes'],
     ['Catch the bugs (10 min) of 02', 'Show Catch the bugs'],
