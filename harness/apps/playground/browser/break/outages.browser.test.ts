@@ -91,6 +91,9 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
       await tab.link(/Done: ?Break it/).waitFor();
       await tab.page.reload();
       await tab.shows('.game-heading', 'You caused the outage');
+      await tab.visit('outages');
+      await tab.locator('.outage-cards [href="#riak"]', 'Caused').waitFor({ state: 'attached' });
+      expect(await tab.locator('.outage-cards a', 'Caused, not fixed yet').count()).toBe(1);
     });
 
     test('the list folds most outages, and stepping back leads from the alarm of one to its cause', async () => {

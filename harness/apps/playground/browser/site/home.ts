@@ -8,7 +8,7 @@ import { formatAddress } from '../../address.ts';
 import type { OutlineEntry, SiteOutline } from './outline.ts';
 import { showOwnWork } from './own-work.ts';
 import { isDone, scoreOf } from './points.ts';
-import { countBrokenRules, hasAttempt, hasBegun } from './progress.ts';
+import { countBrokenRules, hasAttempt, hasBegun, hasReached } from './progress.ts';
 
 /** In a room, the page leads to `roomExercise`, the id of the exercise that the class is at. */
 export function showHome(
@@ -102,13 +102,16 @@ function showOutages(cards: readonly Html[]): void {
 /** An outage's pattern would give the answer away, so only the card of a fixed one shows it. */
 function outageCard({ id, name, title, summary, outage }: OutlineEntry): Html | [] {
   if (outage === undefined) return [];
-  const fixed = isDone(id) ? html`<b>${ICONS.tick} Fixed: ${outage.pattern}</b>` : '';
+  const progress = isDone(id)
+    ? `Fixed: ${outage.pattern}`
+    : hasReached(id, 'caused') && 'Caused, not fixed yet';
+  const mark = progress ? html`<b>${ICONS.tick} ${progress}</b>` : '';
   return html`<li>
     <a href="#${name}">
       <p class="label">${outage.where}</p>
       <h3>${title}</h3>
       <p class="quiet">${summary}</p>
-      <p class="label">${[outage.kind, outage.difficulty].filter(Boolean).join(' · ')} ${fixed}</p>
+      <p class="label">${[outage.kind, outage.difficulty].filter(Boolean).join(' · ')} ${mark}</p>
     </a>
   </li>`;
 }
