@@ -63,9 +63,9 @@ export function news(fresh: readonly Deviation[]): Html | '' {
 }
 
 /** Why some of the run's catches aren't the player's. */
-export function explainGift({ by }: Gift): string {
+export function explainGift({ by }: Gift, unearned: number): string {
   const source = by === 'link' ? 'a link' : 'us';
-  return `This run began with rows from ${source}, so their catches aren't yours, and it can't be your best run. Start over to earn it all.`;
+  return `This run began with rows from ${source}, which catch ${plural(unearned, 'bug')}. Their catches aren't yours, so this can't be your best run. Start over to earn it all.`;
 }
 
 /** What's left to do when the page has set up a bug's run without its last row. */

@@ -103,6 +103,14 @@ describe.skipIf(lacksChromium)(`npm run catch 05${ifSkipped}`, () => {
     expect(await page.locator('.bug').count()).toBeGreaterThan(30);
   });
 
+  test("once all bugs count, a link's catches still add nothing to the score", async () => {
+    const { begin } = (await gameOf(findExercise('05')))!;
+    await page.goto(`${address}#${encodeURIComponent(begin)}`);
+    await states(/rows from a link, which catch \d+ bugs/);
+    expect(await page.innerText('#score')).toMatch(/Now: 0 of \d\d caught/);
+    expect(await page.locator('[data-worth]').count()).toBe(0);
+  });
+
   test.each(['a link', 'the example'])(
     'what %s catches is yours only once you have started over',
     async (source) => {
@@ -113,6 +121,7 @@ describe.skipIf(lacksChromium)(`npm run catch 05${ifSkipped}`, () => {
       if (source === 'a link') await page.goto(`${address}#${encodeURIComponent(begin)}`);
       else await button('Show an example').click();
       await states('Start over to earn it all.');
+      expect(await page.innerText('#score')).toBe('0 of 3 caught');
       await button('+ prepare').click();
       await button('Start over').click();
       await button('Undo').click();
@@ -138,6 +147,9 @@ describe.skipIf(lacksChromium)(`npm run catch 05${ifSkipped}`, () => {
     await page.evaluate(
       `localStorage.clear(); localStorage['kata:catch:Single-value Paxos'] = '${best}'`,
     );
+    // The button for the best run only shows once the first three bugs are caught.
+    const titles = Object.keys(knownRuns(findExercise('05')).shortest);
+    await page.evaluate(`kataStore.setJson('${BEST}:caught', ${JSON.stringify(titles)})`);
     await page.goto('about:blank');
     await page.goto(`${address}#${encodeURIComponent(run.replace('promises', '·'.padEnd(8)))}`);
     await page.waitForFunction(`!kataStore.get('catch:Single-value Paxos').includes('99')`);

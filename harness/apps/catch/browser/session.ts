@@ -7,7 +7,7 @@ import { element } from '../../../web/dom.ts';
 import { Credit, findWinner, type Gift } from '../../tour/browser/credit.ts';
 import { startThread, type Thread } from '../../../web/thread.ts';
 import { guessAnswers } from '../fill-in.ts';
-import type { Bug, Case } from '../mutants.ts';
+import type { Bug, Case, Deviation } from '../mutants.ts';
 import { exercise } from './case.ts';
 import { readBestRun, addTrophies, keepBest } from './trophies.ts';
 import type { ScheduleRequest, Played } from './worker.ts';
@@ -26,13 +26,15 @@ interface View {
 export class PlayerSession {
   readonly #credit = new Credit(`catch:${exercise.title}`);
   /**
-   * Whether all bugs count from the start, and not only the first three. That's so in a classroom's frame and for
-   * somebody who follows a link to a run, because both compare the scores of whole runs.
+   * Whether all bugs count from the start, and not only the first three. That's so in a classroom's frame, because the
+   * class compares the scores of whole runs.
    */
-  isContest = window.parent !== window;
+  readonly isContest = window.parent !== window;
   schedule = example;
   /** What came of the last schedule that was played. */
   played: Played | undefined;
+  /** The catches in `played` that the player has made themselves. */
+  earned: readonly Deviation[] = [];
   /** The link or our help, if that has made some of the catches in `played`. */
   spoiledBy: Gift | undefined;
   /** The schedules before this one, for Undo. The browser's own way back may lead out of the page. */
@@ -72,7 +74,6 @@ export class PlayerSession {
     if (run?.rows.length)
       this.#credit.arrive(hashOf(run), { isStored: hash === (best && hashOf(best)) });
     else this.#credit.startOver();
-    this.isContest ||= this.gift?.by === 'link';
     history.replaceState(this.#credit.noteRun(hash ?? ''), '');
     this.#open();
   }
@@ -153,12 +154,10 @@ export class PlayerSession {
 
   #receive(played: Played): void {
     const { figure, mismatch, overruled, caught, caughtByGift } = played;
-    const { earned = [], unearned = [] } = Object.groupBy(
-      caught.map(({ title }) => title),
-      (title) =>
-        findWinner(this.#giftOfPlaying, caughtByGift.includes(title)) === 'player'
-          ? 'earned'
-          : 'unearned',
+    const { earned = [], unearned = [] } = Object.groupBy(caught, ({ title }) =>
+      findWinner(this.#giftOfPlaying, caughtByGift.includes(title)) === 'player'
+        ? 'earned'
+        : 'unearned',
     );
     const counted = { ...figure, rows: figure.rows.slice(0, mismatch?.row) };
     const hash = this.#playing === this.#bestToRecount ? this.#storedBestHash : hashOf(counted);
@@ -176,7 +175,8 @@ export class PlayerSession {
       )
         this.earlier.pop();
       if (caught.some(({ title }) => title === this.hinted?.title)) this.hinted = undefined;
-      addTrophies(earned);
+      addTrophies(earned.map(({ title }) => title));
+      this.earned = earned;
       this.spoiledBy = unearned.length > 0 ? this.#giftOfPlaying : undefined;
       const before = this.played;
       this.schedule = figure;
