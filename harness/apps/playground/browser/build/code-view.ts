@@ -4,6 +4,7 @@ import { element, fill } from '../../../../web/dom.ts';
 import { html } from '../../../../web/html.ts';
 import { kataStore } from '../../../../web/storage.ts';
 import { formatAddress, MY_CODE } from '../../address.ts';
+import { drafts } from '../work/drafts.ts';
 import { carryOnPage } from './carry-on-page.ts';
 import type { State } from './state.ts';
 import { describeVersion } from './versions-view.ts';
@@ -13,7 +14,7 @@ export type CodeAction = 'bring back' | 'download all' | 'take' | 'leave';
 
 /** Shows a sentence at the bottom of Build until the next change, perhaps with a button. */
 export function showNote(sentence: string, offer?: 'bring back' | 'download all'): void {
-  const canSave = kataStore.canSave();
+  const canSave = drafts.isWaiting || kataStore.canSave();
   const offersDownload = offer === 'download all' || !canSave;
   fill('note', [
     canSave || offer === 'download all' ? sentence : `${NOT_KEPT} ${sentence}`,

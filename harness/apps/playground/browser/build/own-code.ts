@@ -45,7 +45,11 @@ export class OwnCode {
     element('linked').textContent = '';
     // Without a clipboard, "Share" leaves its link in the address. A reload mustn't show that older code.
     if (location.hash.includes('=')) dropLinkFromAddress(exercise);
-    void drafts.type(exercise, text, before).then((hasKept) => hasKept && showNote(OTHER_TAB));
+    void drafts.type(exercise, text, before).then((hasKept) => {
+      if (hasKept) showNote(OTHER_TAB);
+      // Even an empty note warns of unsaved code.
+      else if (drafts.store.isUnsaved(exercise.id)) showNote('');
+    });
     // Firefox puts this question to the visitor, so it waits until they have something to lose.
     if (!this.#hasAskedToPersist) void navigator.storage?.persist?.().catch(() => false);
     this.#hasAskedToPersist = true;

@@ -156,7 +156,14 @@ class OldTab {
 }
 
 /** The moves that need an editor that isn't read-only. They carry on from what it shows. */
-const EDITS = ['type', 'write the first line', 'tap an answer', 'undo', 'redo'] as const;
+const EDITS = [
+  'type',
+  'write the first line',
+  'write over everything',
+  'tap an answer',
+  'undo',
+  'redo',
+] as const;
 const MOVES = [
   ...EDITS,
   'type',
@@ -211,6 +218,7 @@ test('every text that was yours when something replaced it can be restored, and 
       const version = versions[nth % versions.length];
       const answer = ANSWERS[nth % ANSWERS.length]!;
       const link = `${quorum.blank}// link ${step}`;
+      const pasted = `${firstLine(`${step}`)}/* pasted in step ${step} */`;
       const toggle = (part: 'drafts' | 'versions') =>
         browser.full.delete(part) || browser.full.add(part);
       const typeWhileReplacing = async () => {
@@ -232,6 +240,7 @@ test('every text that was yours when something replaced it can be restored, and 
       await {
         type: () => tab.type(`// ${step}`),
         'write the first line': () => tab.type(firstLine(`${step}`), 0, shown.indexOf('\n') + 1),
+        'write over everything': () => tab.type(pasted, 0, shown.length),
         'tap an answer': () => tab.answer(answer),
         undo: () => tab.press(undo),
         redo: () => tab.press(redo),
@@ -265,6 +274,9 @@ test('every text that was yours when something replaced it can be restored, and 
       const has = [tab.saved, tab.drafts.textOf(quorum)];
       // An edit carries on from the editor's texts, and so doesn't replace them, unless an answer removes a typed value.
       const isCarryingOn = isEdit && !(move === 'tap an answer' && /return \d/.test(shown));
+      // Writing over everything does replace the saved text.
+      if (move === 'write over everything' && isOwnWork(quorum, had[0]!) && !has.includes(had[0]!))
+        replaced.add(had[0]!);
       for (const text of had.filter((it) => !has.includes(it))) {
         const isContinued = isInOldTab || (isCarryingOn && own.includes(text));
         if (isOwnWork(quorum, text) && !isContinued) replaced.add(text);
@@ -317,6 +329,22 @@ test.each(['drafts', 'versions'] as const)(
     expect(tab.drafts.textOf(quorum)).toBe(`${quorum.stub}mine`);
   },
 );
+
+test('a slip is only saved once the code before it is a version, which has its points', async () => {
+  const browser = new SimulatedBrowser();
+  const tab = new Tab(browser);
+  await tab.type('mine');
+  const text = tab.shown;
+  await tab.drafts.recordScore(quorum, text, { points: 35, isGreen: false });
+  const keys = [tab.type('x', 0, text.length), tab.type('y')];
+  expect(tab.saved).toBe(text);
+  await Promise.all(keys);
+  const reloaded = new Tab(browser);
+  expect(reloaded.shown).toBe('xy');
+  expect(await reloaded.drafts.listVersions(quorum)).toMatchObject([
+    { text, origin: ORIGINS.largeEdit, points: 35 },
+  ]);
+});
 
 test('a browser that saves nothing still opens code in place of the stub', async () => {
   const browser = new SimulatedBrowser();

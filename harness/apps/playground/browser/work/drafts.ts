@@ -1,9 +1,11 @@
 // The visitor's present code for each exercise. All changes to it go through this file, which has one rule: before
-// anything but typing overwrites their code, that code is saved as a version. If it can't be, nothing is overwritten.
+// anything but ordinary editing overwrites their code, that code is saved as a version. If it can't be, nothing is
+// overwritten.
 import { digestText } from '../../../../engine/text/digest.ts';
 import { kataStore, type PrefixedStorage } from '../../../../web/storage.ts';
 import type { PageExercise } from '../exercise.ts';
 import { keepScore, type Score, scoreOf } from '../site/points.ts';
+import { replacesMostWork } from './large-edit.ts';
 import {
   type CodeVersion,
   openVersionDatabase,
@@ -34,10 +36,16 @@ export class Drafts {
   readonly #replacements = new Map<string, DraftReplacement>();
   /** The exercises whose code has been replaced since their last score. That code may be a version without points. */
   readonly #unscored = new Set<string>();
+  #waitingEdits = 0;
 
   constructor(store: PrefixedStorage, database: VersionDatabase = openVersionDatabase()) {
     this.store = store;
     this.versions = new VersionHistory(store, database);
+  }
+
+  /** Whether typed code is only unsaved because it waits for a version to be written. */
+  get isWaiting(): boolean {
+    return this.#waitingEdits > 0;
   }
 
   textOf({ id, stub }: DraftExercise): string {
@@ -52,27 +60,37 @@ export class Drafts {
 
   /**
    * Saves what the visitor has typed. `before` is what their editor showed before that. This doesn't wait for anything,
-   * unless another tab has saved code that this one hasn't seen, which becomes a version first.
+   * unless the saved code has to become a version first: because the edit replaces most of it, or because it's from
+   * another tab, and this one hasn't seen it.
    *
-   * @returns whether it has made such a version
+   * @returns whether it has kept another tab's code
    */
   async type(exercise: DraftExercise, text: string, before: string): Promise<boolean> {
     const { id } = exercise;
     if (!this.store.isUnsaved(id)) this.#bases.set(id, before);
+    const pointsBefore = scoreOf(id, this.store)?.points;
     this.store.hold(id, text);
-    let hasKept = false;
+    let kept: string | undefined;
+    let hasKeptOtherTab = false;
     // A later key may have saved everything while this one waited.
     while (this.store.isUnsaved(id)) {
-      const saved = this.store.getSaved(id);
-      if (saved === undefined || saved === this.#bases.get(id) || !isOwnWork(exercise, saved)) {
-        this.store.set(id, this.textOf(exercise));
+      const [saved, typed] = [this.store.getSaved(id) ?? exercise.stub, this.textOf(exercise)];
+      const isFromOtherTab = saved !== this.#bases.get(id) && isOwnWork(exercise, saved);
+      if (saved === kept || !(isFromOtherTab || replacesMostWork(exercise, saved, typed))) {
+        this.store.set(id, typed);
         break;
       }
-      if (!(await this.#keep(exercise, saved, ORIGINS.otherTab))) break;
+      const origin = isFromOtherTab ? ORIGINS.otherTab : ORIGINS.largeEdit;
+      const points = saved === before ? pointsBefore : undefined;
+      this.#waitingEdits++;
+      const isKept = await this.#keep(exercise, saved, origin, points);
+      this.#waitingEdits--;
+      if (!isKept) break;
       this.#bases.set(id, saved);
-      hasKept = true;
+      kept = saved;
+      hasKeptOtherTab ||= isFromOtherTab;
     }
-    return hasKept;
+    return hasKeptOtherTab;
   }
 
   /** Makes other code the visitor's. Resolves to false, and leaves their code as it is, if the storage is full or off. */

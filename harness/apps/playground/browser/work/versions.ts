@@ -24,6 +24,7 @@ export const ORIGINS = {
   fromLink: 'From a link',
   course: 'Before you copied from another address',
   restore: 'Before you restored a version',
+  largeEdit: 'Before an edit replaced most of your code',
   green: 'The first time that all was green',
   otherTab: 'Written in another tab',
   otherPage: 'Written on another page',

@@ -51,6 +51,19 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
       await tab.shows('.cm-line', 'return 2;');
     });
 
+    test('a key over everything raises no alarm, and the code is a version after a reload', async () => {
+      await tab.open('00');
+      await tab.write('2');
+      await tab.page.keyboard.press('ControlOrMeta+a');
+      await tab.write('x');
+      await tab.page.waitForFunction(`kataStore.getSaved('${quorum.id}') === 'x'`);
+      expect(await tab.locator('#note').textContent()).toBe('');
+      await tab.page.reload();
+      await tab.waitForEditor('00');
+      await tab.fromVersions('Restore', 0);
+      await tab.shows('.cm-line', 'return 2;');
+    });
+
     test('the key after "Bring back" deletes nothing, and Undo goes back across the restoring', async () => {
       const own = solutionOf(clock).replace('export class', '// Mine\n$&');
       await tab.open('01', own);

@@ -26,8 +26,9 @@ export const isOpening = Annotation.define<true>();
 const undoHistory = new Compartment();
 
 /**
- * Undo and Redo only cover what was done in this tab. What they change is saved like typing, without a version, so they
- * would erase another tab's work if they led across it. That's why a text from elsewhere ends the history.
+ * Undo and Redo only cover what was done in this tab. What they change is saved like typing, usually without a
+ * version, so they would erase another tab's work if they led across it. That's why a text from elsewhere ends the
+ * history.
  */
 export class ShownText {
   readonly #view: TextView;
