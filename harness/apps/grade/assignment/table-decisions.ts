@@ -87,7 +87,7 @@ function decide(
     const rows = filled.filter(({ key }) => key === version.key);
     return {
       ...version,
-      entries: rows.map((row) => readEntry(file, row, version, maximums.get(id)!, scale)),
+      entries: rows.map((row) => readEntry(table, row, version, maximums.get(id)!, scale)),
     };
   });
   const groups = Map.groupBy(all, ({ filesKey }) => filesKey);
@@ -155,7 +155,7 @@ function findUnclearPenalty(
 
 /** @throws UserError if a cell can't be read */
 function readEntry(
-  file: string,
+  { file, rows }: MarksTable,
   row: MarksRow,
   { subject, exercise }: CurrentVersion,
   of: number,
@@ -181,6 +181,11 @@ function readEntry(
       `a score only counts with a line such as '${numberOf(exercise)} ${SCORE_EXAMPLE}' in assignment.txt`,
     );
   const letter = row.mark.toUpperCase();
+  const meant = chosen || letter === 'A' ? undefined : findOwnQuestion(rows, row);
+  if (meant)
+    throw wrong(
+      `this row offers no ${letter}, so move that letter to line ${meant.line}, where its question has a row of its own`,
+    );
   return {
     row,
     // In a row without candidates, A confirms what the tests give.
@@ -191,6 +196,20 @@ function readEntry(
     penalty: numberIn('penalty', of),
     score: saysExcused(row.score) ? 'excused' : numberIn('score', scale?.of ?? 0, ", or 'excused'"),
   };
+}
+
+/** The row of a question about this student that offers the letter in their usual row. */
+function findOwnQuestion(
+  rows: readonly MarksRow[],
+  { mark, question }: MarksRow,
+): MarksRow | undefined {
+  return rows.find(
+    (it) =>
+      isOwnerRow(it) &&
+      it.question &&
+      question.includes(it.question) &&
+      chosenInRow({ ...it, mark }),
+  );
 }
 
 function checkOwnerRows(file: string, rows: readonly MarksRow[]): void {

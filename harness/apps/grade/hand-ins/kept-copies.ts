@@ -12,6 +12,7 @@ import { hasOnlyStubCode, isStubCode, type Work } from './work.ts';
 
 interface KeptCopy extends UnusedFile {
   readonly isKept: true;
+  readonly code: string;
 }
 
 interface PlacedItem {
@@ -21,6 +22,14 @@ interface PlacedItem {
 
 export function isKeptCopy(file: OtherFile): file is KeptCopy {
   return 'isKept' in file;
+}
+
+/** Whether a kept copy is among somebody's files already, as it is when two downloads have the same ZIP. */
+export function isRepeatedCopy(file: UnusedFile, files: readonly UnusedFile[]): boolean {
+  return (
+    isKeptCopy(file) &&
+    files.some((it) => isKeptCopy(it) && it.exercise === file.exercise && it.code === file.code)
+  );
 }
 
 /** Records the copies of each exercise that a checkout lacks or has as a stub, the newest first, and each text once. */
@@ -53,7 +62,7 @@ async function writtenAmong(
     await item.unpack?.();
     const code = tryToGet(() => savedText(item.read()).trim());
     if (code && !written.has(code) && !isStubCode(code, exercise))
-      written.set(code, { item, way, exercise: exercise.id, isKept: true });
+      written.set(code, { item, way, exercise: exercise.id, isKept: true, code });
   }
   return [...written.values()];
 }

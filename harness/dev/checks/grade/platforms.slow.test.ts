@@ -5,6 +5,7 @@ import { beforeEach, describe, expect, test, vi } from 'vitest';
 import { zip } from '../../../apps/grade/sample-files.ts';
 import { findExercise } from '../../../workspace/exercises/catalog.ts';
 import { unwrittenStub } from '../../../workspace/exercises/stub-in-git.ts';
+import { save } from '../../../workspace/system/save.ts';
 import { CourseFolder } from './course-folder.ts';
 import { writeFeedback } from './stubs.ts';
 
@@ -142,6 +143,30 @@ describe('late work', () => {
       expect(await grade()).toEqual(asked('903', 'Bob 70'));
     },
   );
+
+  test("has its own row, to which a letter in the student's usual row is pointed", async () => {
+    for (const [name, id] of [
+      ['ada', 101],
+      ['cy', 103],
+    ]) {
+      handIn(`first/${name}_${id}_901_`, 20);
+      handIn(`second/${name}_LATE_${id}_902_`, 100);
+    }
+    await grade();
+    const rows = course.read(MARKS);
+    const [usual, own] = [
+      rows.findIndex(([it]) => it === 'Cy'),
+      rows.findLastIndex(([it]) => it === 'Cy'),
+    ];
+    rows[usual]![rows[0]!.indexOf('mark')] = 'b';
+    course.write(MARKS, rows);
+    expect(await grade()).toMatchObject({
+      exitCode: 2,
+      said: expect.stringContaining(
+        `line ${usual + 1}: this row offers no B, so move that letter to line ${own + 1},`,
+      ),
+    });
+  });
 
   test('that is turned down leaves the mark that the punctual file had', async () => {
     handIn('first/ada_101_901_', 20);
@@ -321,6 +346,22 @@ describe('beside an untouched stub', () => {
   ])("kept copies that %s aren't asked about", async (_, files, points, marks) => {
     await upload({ ...files, [`.kata/attempts/001/${attempt}`]: code(points) });
     expect(await grade()).toEqual(settled(marks));
+  });
+
+  test.each([
+    ['Canvas', 'ada_101_901_kata.zip'],
+    ['Blackboard', 'Kata_ada_attempt_2026-05-07-14-30-00_kata.zip'],
+  ])('a kept copy keeps its letter if another download from %s repeats it', async (_, name) => {
+    const bytes = await zip({ ...stub, [`.kata/attempts/001/${attempt}`]: code(100) });
+    const download = (folder: string) =>
+      save(join(course.home, 'week/hand-ins', folder, name), bytes);
+    download('monday');
+    await grade();
+    fill('Ada', { mark: 'B' });
+    for (const folder of ['tuesday', 'friday']) {
+      download(folder);
+      expect(await grade()).toEqual(settled('Ada 100, Bob 70'));
+    }
   });
 
   test('a mark from before kept copies were read still counts', async () => {
