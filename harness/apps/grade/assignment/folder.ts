@@ -23,7 +23,7 @@ import { withComparison } from './changes.ts';
 import { withGroups } from './groups.ts';
 import type { MarksTable } from './marks-table.ts';
 import { findOtherTables, type OtherTable } from './other-tables.ts';
-import { openMarksTable } from './recorded-table.ts';
+import { keepMarksTable, openMarksTable } from './recorded-table.ts';
 import { decisionsIn } from './table-decisions.ts';
 import { exactText } from '../../../workspace/system/exact-text.ts';
 
@@ -99,6 +99,14 @@ export function removeEarlierUploads(typed: string): void {
       `${left} is out of date, but can't be removed.`,
       "close it in your spreadsheet, check that its folder isn't read-only, and run this again",
     );
+}
+
+/** Copies the lecturer's decisions into the record, before anything can stop the run. */
+export function keepDecisions(typed: string): void {
+  const path = typedPath(typed, workingDirectory());
+  if (path === undefined || !exists(path)) return;
+  const { marks, record } = pathsBeside(exists(typed) ? typed : path);
+  keepMarksTable(marks, record);
 }
 
 /** The columns in Canvas that the marks may go to. The whole title has to fit, since `Week 1` is also a part of `Week 10`. */

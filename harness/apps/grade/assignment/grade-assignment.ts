@@ -24,21 +24,26 @@ import { formatAttemptTime } from './deadline.ts';
 import {
   allowOptions,
   columnsFor,
+  keepDecisions,
   openAssignment,
   type OpenAssignment,
   removeEarlierUploads,
 } from './folder.ts';
+import { describeRestored, restoreMarksTable } from './recorded-table.ts';
 import { saveVerdicts, useSavedVerdicts } from './saved-verdicts.ts';
 import { takeOverStoredFiles } from './take-over/take-over.ts';
 import { updateMarksTable } from './update-table.ts';
 
 /** Returns whether every mark is settled. @throws UserError if one of the folder's files is wrong */
 export async function gradeAssignment(typed: string, given: GradeOptions): Promise<boolean> {
-  if (!given.part) removeEarlierUploads(typed);
+  if (!given.part) {
+    removeEarlierUploads(typed);
+    keepDecisions(typed);
+  }
   allowOptions(given, given.part ? ['part'] : ['overwrite', 'json', 'semicolons', 'showPrivate'], [
     typed,
   ]);
-  const opened = openAssignment(typed);
+  const opened = given.part ? openAssignment(typed) : openWithTable(typed);
   const delimiter = given.semicolons ? ';' : (opened.table.delimiter ?? ',');
   const assignment = (await takeOverStoredFiles(opened, delimiter))
     ? openAssignment(typed)
@@ -63,6 +68,17 @@ export async function gradeAssignment(typed: string, given: GradeOptions): Promi
     },
     writeQuizzes: (graded) => writeQuizzes(assignment, graded),
   });
+}
+
+/** A table that has gone comes back at once, because the run may refuse one of its cells, which then has to be mended. */
+function openWithTable(typed: string): OpenAssignment {
+  const opened = openAssignment(typed);
+  const { table, record, otherTables } = opened;
+  // Beside a new marks.csv, a workbook that was saved in its place would look older, and nobody would ask about it.
+  if (!table.isFromRecord || otherTables.some(({ mayBeNewer }) => mayBeNewer)) return opened;
+  restoreMarksTable(table.file, record);
+  REMARKS.say(describeRestored(table.file));
+  return openAssignment(typed);
 }
 
 async function judgePart(assignment: OpenAssignment, part: ClassPart): Promise<boolean> {

@@ -43,7 +43,7 @@ export interface MarksTable {
   /** The header's cells in lower case. */
   readonly titles: readonly string[];
   readonly rows: readonly MarksRow[];
-  /** Set if the file has gone, and these are its cells after the last run. */
+  /** Set if the file has gone, and these are the cells that the record has. */
   readonly isFromRecord?: true;
 }
 

@@ -18,6 +18,7 @@ import {
   writeMarksTable,
 } from './marks-table.ts';
 import { isSameCell, mayBeTypedOver } from './misplaced-numbers.ts';
+import { describeRestored } from './recorded-table.ts';
 import { BETWEEN_CANDIDATES } from './table-decisions.ts';
 import { type CurrentVersion, isOwnerRow, keyedRows, listCurrentVersions } from './versions.ts';
 
@@ -76,10 +77,7 @@ export function updateMarksTable(
   });
   const written = [...kept, ...[...added].map((own) => withCells(own))];
   writeMarksTable(table, written, delimiter);
-  if (table.isFromRecord)
-    REMARKS.say(
-      `${file} had gone, so it's back with your decisions as the last run saw them. To undo one, empty its cell.`,
-    );
+  if (table.isFromRecord) REMARKS.say(describeRestored(file));
   const shown = [...rows, ...current.values()].flatMap(({ key }) => {
     const tests = current.get(key)?.tests ?? record.shown?.[key];
     return tests ? [[key, tests] as const] : [];

@@ -56,7 +56,7 @@ const GradeRecord = v.strictObject({
   lastRun: v.optional(LastRun),
   /** By a row's key, what `grade` last had for its cell `tests` in marks.csv. That shows what was typed over it. */
   shown: v.optional(v.record(v.string(), FilledText)),
-  /** The cells of marks.csv after the last run. A record of 0.16.0 has neither this nor `uploads`. */
+  /** The cells of marks.csv as `grade` last read or wrote them. A record of 0.16.0 has neither this nor `uploads`. */
   table: v.optional(
     v.strictObject({
       delimiter: v.pipe(v.string(), v.length(1)),

@@ -43,7 +43,7 @@ async function uploads(...options: string[]): Promise<string> {
     .map((name) => `week/results/${name}`)
     .filter((file) => existsSync(join(course.home, file)));
   expect(said.includes('import week/results/full-upload.csv'), said).toBe(files.length > 1);
-  expect(/(Import|no need to import) week\/results\/upload\.csv/.test(said), said).toBe(
+  expect(/(Import|No: import|no need to import) week\/results\/upload\.csv/.test(said), said).toBe(
     files.length === 1,
   );
   const marksIn = (file: string) =>
@@ -105,6 +105,28 @@ describe.each(['Canvas', 'Moodle'] as const)(
       expect(await uploads('--overwrite')).toBe('Ada 60');
       fill('Ada', { mark: 70 });
       expect(await uploads('--overwrite')).toBe('/ Ada 70');
+    });
+
+    test.each([[['--overwrite']], [['--overwrite', '101']]])(
+      'an upload that replaces a mark asks whether the list is old: %j',
+      async (options) => {
+        await uploads();
+        exportList('20');
+        handIn('Ada', 70);
+        expect((await course.grade(FILE, ...options)).said).toMatch(
+          /Since you exported .* No: import week\/results\/upload\.csv, which has 1 mark\. Yes: export the list again/,
+        );
+      },
+    );
+
+    test("beside a full upload, an old list doesn't lead to an upload that replaces a mark", async () => {
+      handIn('Bob', 20);
+      await uploads();
+      exportList('20');
+      handIn('Ada', 70);
+      expect((await course.grade(FILE, '--overwrite')).said).toMatch(
+        /No: import \S+full-upload\.csv, which has 2 marks\. Yes: export the list again/,
+      );
     });
 
     test('after the runs that settle open questions, one file has all marks', async () => {
@@ -182,6 +204,35 @@ describe('a deleted marks.csv', () => {
     takeAway(MARKS);
     expect(await uploads()).toBe('/ Ada 75, Bob 35');
     expect(textOf(MARKS)).toBe(before);
+  });
+
+  test.each(['sead=4', '00'])(
+    'has the decisions that a run read before it refused %s',
+    async (line) => {
+      const settings = textOf(FILE);
+      fill('Ada', { mark: 80 });
+      course.write(FILE, line);
+      expect((await course.grade(FILE)).exitCode).toBe(2);
+      takeAway(MARKS);
+      course.write(FILE, settings);
+      expect(await uploads()).toBe('/ Ada 85, Bob 35');
+    },
+  );
+
+  test('comes back with a cell that was refused, so that it can be mended', async () => {
+    fill('Ada', { mark: 800 });
+    await uploads();
+    takeAway(MARKS);
+    expect((await course.grade(FILE)).said).toMatch(/had gone.*the mark '800'/);
+    fill('Ada', { mark: 80 });
+    expect(await uploads()).toBe('/ Ada 85, Bob 35');
+  });
+
+  test("comes back as it was before it couldn't be read", async () => {
+    course.write(MARKS, '');
+    expect(await uploads()).toBe('?');
+    takeAway(MARKS);
+    expect(await uploads()).toBe('/ Ada 75, Bob 35');
   });
 
   test('still counts in a total', async () => {
