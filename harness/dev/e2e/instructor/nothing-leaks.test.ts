@@ -106,7 +106,9 @@ const FOR_STUDENTS: Readonly<Record<string, () => string | Promise<string>>> = {
     return textsIn('.kata/slides');
   },
   'slides --pdf'() {
-    run('slides', '--pdf');
+    // After a change, the playground is built anew, which mustn't get in the way of printing.
+    write('docs/attendance.md', `${CLASS_LIST}\n`);
+    run('slides', '--build', '--pdf');
     return textsIn('.kata/slides');
   },
   async room() {
