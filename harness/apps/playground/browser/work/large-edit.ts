@@ -1,5 +1,6 @@
 // Tells an edit that wipes out the visitor's work, such as a key after "Select all", from ordinary editing.
 import type { PageExercise } from '../exercise.ts';
+import { findChangedRange } from './changed-range.ts';
 
 /** In characters, removed and inserted together. Changing a word or two is ordinary, even in your only line. */
 const MAX_SMALL_EDIT = 20;
@@ -13,14 +14,9 @@ export function replacesMostWork(
   before: string,
   after: string,
 ): boolean {
-  const shorter = Math.min(before.length, after.length);
-  let from = 0;
-  while (from < shorter && before[from] === after[from]) from++;
-  let sameEnd = 0;
-  while (from + sameEnd < shorter && before.at(-1 - sameEnd) === after.at(-1 - sameEnd)) sameEnd++;
-  const to = before.length - sameEnd;
-  const [removed, inserted] = [to - from, after.length - sameEnd - from];
-  if (removed === 0 || removed + inserted <= MAX_SMALL_EDIT) return false;
+  const { from, to, insert } = findChangedRange(before, after);
+  const removed = to - from;
+  if (removed === 0 || removed + insert.length <= MAX_SMALL_EDIT) return false;
 
   const given = new Set(`${stub}\n${blank}`.split('\n').map((line) => line.trim()));
   const own = [...before.matchAll(/\S(?:.*\S)?/g)].filter(([line]) => !given.has(line));

@@ -10,6 +10,7 @@ import {
 } from '@codemirror/state';
 import { isProjected } from '../../../../../web/storage.ts';
 import type { DraftExercise, Drafts } from '../../work/drafts.ts';
+import { findChangedRange } from '../../work/changed-range.ts';
 
 export type EditedFile = DraftExercise & { readonly file: string };
 
@@ -83,16 +84,11 @@ export class ShownText {
   edit(text: string, annotations: readonly Annotation<true>[] = []): void {
     const now = this.#view.state.doc.toString();
     if (now === text) return;
-    let from = 0;
-    while (from < now.length && now[from] === text[from]) from++;
-    let same = 0;
-    const most = Math.min(now.length, text.length) - from;
-    while (same < most && now.at(-1 - same) === text.at(-1 - same)) same++;
-    const insert = text.slice(from, text.length - same);
+    const changes = findChangedRange(now, text);
     this.#view.dispatch({
-      changes: { from, to: now.length - same, insert },
+      changes,
       // The old selection would be stretched over the new text, and the next key would delete all of that.
-      selection: { anchor: from },
+      selection: { anchor: changes.from },
       // A projector or another screen follows typing from a different window, and nobody is there to scroll.
       scrollIntoView: isProjected,
       annotations: [isolateHistory.of('full'), ...annotations],
