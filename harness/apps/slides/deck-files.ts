@@ -10,13 +10,13 @@ import { withoutPreviews } from './lesson-pictures.ts';
 /** The names of the course's decks, in its order, and then of those without an exercise. A kata without solutions has none. */
 export function deckNames(): readonly string[] {
   const taken = new Set(exercises().map(({ id }) => deckNameOf(id)));
-  const taught = course().modules.flatMap(({ id }) => deckNameOf(id) ?? []);
+  const taught = deckNamesFor(ROOT);
   return [...new Set([...taught, ...allNames().filter((name) => !taken.has(name))])];
 }
 
-/** The names of the decks for a class with this hand-out: those of its exercises, and none of a later week. */
-export function deckNamesFor(handOut: string): readonly string[] {
-  return [...new Set(course(handOut).modules.flatMap(({ id }) => deckNameOf(id) ?? []))];
+/** The names of the decks for the exercises that this checkout or a hand-out teaches, and none of a later week. */
+export function deckNamesFor(root: string): readonly string[] {
+  return [...new Set(course(root).modules.flatMap(({ id }) => deckNameOf(id) ?? []))];
 }
 
 /** The deck with an exercise's name, or else one with its number that no other exercise claims, such as `00-welcome`. */

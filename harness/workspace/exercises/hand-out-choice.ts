@@ -63,7 +63,7 @@ export function chooseFiles(committed: Committed, plan: HandOutPlan): Choice {
   const isListed = (path: string) =>
     isForStudents(path) && (!EXERCISE_PATH.test(path) || ownerOf(path) !== undefined);
   const findPhrases = phraseFinder(answers);
-  const findSecret = (path: string, phrases: Phrases) => {
+  const findSecret = (path: string, text: string, phrases: Phrases) => {
     const owner = ownerOf(path);
     // Some exercises begin with the answer to an earlier one, which give-aways.ts deals with.
     const isBuiltOn = (answer: Answer) =>
@@ -74,7 +74,7 @@ export function chooseFiles(committed: Committed, plan: HandOutPlan): Choice {
     if (copied) return `most of ${copied.title}`;
     // An exercise's own code may well export the same names as its stub.
     const isIncluded = !owner && !isForStudents(path);
-    const answered = isIncluded && answers.find((answer) => hasExportsOf(answer, read(path)));
+    const answered = isIncluded && answers.find((answer) => hasExportsOf(answer, text));
     return answered ? `an answer to ${numberOf(answered.exercise)}` : undefined;
   };
 
@@ -82,16 +82,17 @@ export function chooseFiles(committed: Committed, plan: HandOutPlan): Choice {
   const available = new Set(paths.filter((path) => !isUnwanted(path)));
   const take = (path: string, neededBy?: string): void => {
     if (files.has(path)) return;
-    refusePrivateData(path, read);
-    const phrases = findPhrases(read(path));
-    const has = findSecret(path, phrases);
+    const text = read(path);
+    refusePrivateData(path, text);
+    const phrases = findPhrases(text);
+    const has = findSecret(path, text, phrases);
     if (has) copies.set(path, { path, has, neededBy });
     if (has && neededBy === undefined) return;
     files.set(path, phrases);
     const folder = ownerOf(path)?.folder;
     if (!path.startsWith('exercises/') && isForStudents(path)) return;
-    for (const imported of importsIn(path, read(path), available)) take(imported, path);
-    for (const linked of linksIn(path, read(path)))
+    for (const imported of importsIn(path, text, available)) take(imported, path);
+    for (const linked of linksIn(path, text))
       if (folder && liesIn(linked, folder) && available.has(linked)) take(linked);
   };
   for (const { id, folder, file } of taught)
@@ -115,8 +116,8 @@ function isWrittenAnew(path: string): boolean {
   return [COURSE_FILE, GRADING_PAGE].includes(path) || path.endsWith(`/${RECORDED_RUN}`);
 }
 
-function refusePrivateData(path: string, read: Committed['read']): void {
-  const what = privateDataIn(path, () => read(path));
+function refusePrivateData(path: string, text: string): void {
+  const what = privateDataIn(path, () => text);
   if (what === undefined) return;
   throw new UserError(
     visible(`${path} seems to have ${what}, so nothing was handed out.`),
