@@ -24,6 +24,8 @@ export interface FailureDiagnosis {
   readonly complaint?: string | undefined;
   /** Whether the sentence ends with a command that helps, so that a screen needn't suggest one. */
   readonly hasRemedy?: boolean | undefined;
+  /** Whether the file is only unusable here, because this host lacks something that Node 26 has. */
+  readonly isHostsFault?: boolean | undefined;
 }
 
 export interface FailureFacts extends FailureDiagnosis {

@@ -1,5 +1,6 @@
 // Turns a story (a failure report in parts) into lines of text. A `StoryLayout` says how much of each part is shown,
 // and fit.ts chooses the layout.
+import { splitOffCode } from '../simulator/no-waiting.ts';
 import { wrap, wrapInto } from '../text/wrap.ts';
 import { linesOfRows } from './excerpt.ts';
 import type { RecordedCall } from './code-listing/recording.ts';
@@ -41,8 +42,7 @@ export function renderStory(
   columns: number,
 ): readonly string[] {
   const width = proseWidth(columns);
-  const sentenceHeight = Math.ceil(MAX_SENTENCE_HEIGHT * (WIDTH / columns));
-  const sentence = wrapInto(story.sentence, width, sentenceHeight);
+  const sentence = sentenceLines(story, columns);
   const turns =
     story.turns && turnHeight > 0
       ? turnLines(story.turns, { rows: turnHeight, columns }, noteHeight)
@@ -66,6 +66,20 @@ export function renderStory(
   ].map((line) => line.trimEnd());
 }
 
+/** A story's sentence, shortened to leave room for the run. The code that ends a piece of advice stays whole. */
+function sentenceLines(
+  { sentence, run, turns, details }: Story,
+  columns: number,
+): readonly string[] {
+  const { prose, code } = splitOffCode(sentence);
+  const isOnlyList = prose.includes('\n· ') && !run && !turns && details.length === 0;
+  const height = Math.ceil(
+    (isOnlyList ? MAX_LIST_HEIGHT : MAX_SENTENCE_HEIGHT) * (WIDTH / columns),
+  );
+  const width = proseWidth(columns);
+  return [...wrapInto(prose, width, height), ...code.flatMap((line) => wrap(line, width))];
+}
+
 /** The characters in an indented line of text, on a screen with so many columns. */
 export function proseWidth(columns: number): number {
   return columns > WIDTH ? columns - 4 : columns - 3;
@@ -83,3 +97,5 @@ export const WIDE = 100;
 const INDENT = '   ';
 /** In lines of `WIDTH` columns. A narrower screen gets more lines, for the same amount of text. */
 const MAX_SENTENCE_HEIGHT = 6;
+/** The same limit for a story that's only a list, such as that of a file's refusals. It fits a screen of 24 lines. */
+export const MAX_LIST_HEIGHT = 17;

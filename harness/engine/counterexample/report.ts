@@ -1,6 +1,7 @@
 // The entry point of this folder: turns a `Finding`, which is a failed check with its trace, into a failure report.
 // `partsOf` assembles a `Story` from a heading, a sentence, paragraphs such as the shrunk schedule, and the run as a
 // diagram or in sentences. fit.ts then lays those parts out for a window.
+import { splitOffCode } from '../simulator/no-waiting.ts';
 import type { Trace } from '../simulator/trace.ts';
 import { listLastChanges } from './state-changes.ts';
 import { chartLines, chartSentences } from './charts/text.ts';
@@ -87,7 +88,9 @@ export function reportOf(
   { width = WIDTH }: ReportFormat = {},
 ): FailureReport {
   const story = fitStory(parts, { rows: Infinity, columns: width }).join('\n');
-  const sentence = oneLine(wrapInto(parts.sentence, WIDTH - 3, MAX_QUOTED_LINES).join(' '));
+  const sentence = oneLine(
+    wrapInto(splitOffCode(parts.sentence).prose, WIDTH - 3, MAX_QUOTED_LINES).join(' '),
+  );
   return { story, parts, failure: { ...facts, sentence } };
 }
 

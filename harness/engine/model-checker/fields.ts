@@ -5,7 +5,8 @@ import { Process } from '../simulator/process.ts';
 import { constants } from '../simulator/forbid-shared-variables.ts';
 import { RuleBroken } from '../simulator/rule-broken.ts';
 import { allowsRich, copyRich, isRich } from '../simulator/plain-data.ts';
-import { isLiteral } from '../simulator/show.ts';
+import { NO_WAITING } from '../simulator/no-waiting.ts';
+import { isLiteral, temporalKindOf } from '../simulator/show.ts';
 
 /**
  * Copies everything that a process may keep in a field: plain data, Map and Set, typed arrays, and
@@ -177,9 +178,8 @@ class Copier {
         this.know(value, copy);
         return copy;
       }
-      if (Object.prototype.toString.call(value) !== '[object Object]') {
-        throw this.#refuse(`is a ${value.constructor?.name || 'thing of its own kind'}`);
-      }
+      if (Object.prototype.toString.call(value) !== '[object Object]')
+        throw this.#refuse(...describeUncopyable(value));
       if (value instanceof UncopiedObject) return this.#copyKept(value);
       if (hasHidden(value)) throw new RuleBroken(`${this.#where()} ${HIDDEN}`, 'nowhere');
       if (value instanceof Process || Object.values(value).some(isFunction))
@@ -210,8 +210,8 @@ class Copier {
     return copy;
   }
 
-  #refuse(what: string): RuleBroken {
-    return new RuleBroken(`${this.#where()} ${what}. ${PLAIN_FIELDS}`, 'nowhere');
+  #refuse(what: string, advice = PLAIN_DATA): RuleBroken {
+    return new RuleBroken(`${this.#where()} ${what}. ${COPIES_FIELDS} ${advice}`, 'nowhere');
   }
 
   #where(): string {
@@ -219,6 +219,17 @@ class Copier {
       typeof step === 'string' ? `.${step}` : typeof step === 'number' ? `[${step}]` : step();
     return this.#name + this.#path.map(words).join('');
   }
+}
+
+/** What a built-in object is, and what to keep in its place. */
+function describeUncopyable(value: object): readonly [what: string, advice?: string] {
+  const tag = Object.prototype.toString.call(value).slice('[object '.length, -1);
+  if (tag === 'Promise') return ['is a promise', NO_WAITING];
+  if (tag.endsWith('Generator')) return ['is a generator', NO_WAITING];
+  if (value instanceof Iterator) return ['is an iterator', 'Keep its items in an array instead.'];
+  if (temporalKindOf(value) !== undefined)
+    return [`is a ${tag}`, `Keep its toString() instead, and read that with ${tag}.from.`];
+  return [`is a ${value.constructor?.name || tag}`];
 }
 
 const A_KEY = () => ' (a key)';
@@ -300,7 +311,8 @@ function hides(constructor: object): boolean {
 type Fields = Record<string, unknown>;
 
 const MAX_DEPTH = 100;
-const PLAIN_FIELDS =
-  'This test tries every order of events, so it must be able to copy all fields. Keep only plain data, Map, Set and objects made of these in them.';
+const COPIES_FIELDS =
+  'This test tries every order of events, so it must be able to copy all fields.';
+const PLAIN_DATA = 'Keep only plain data, Map, Set and objects made of these in them.';
 const HIDDEN =
   'has a field with a private name (#…), which this test cannot copy. Write `private` instead of #.';

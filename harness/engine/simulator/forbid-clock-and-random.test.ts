@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
+import { NO_WAITING } from './no-waiting.ts';
 import { Process } from './process.ts';
 import { blameLine, whereIn } from './stack.ts';
 import { RuleBroken } from './rule-broken.ts';
@@ -67,12 +68,16 @@ function boot<P extends Process<never>>(maker: new () => P): Simulation<P> {
   return new Simulation<P>({ processes: { p1: maker } }).boot();
 }
 
+const { Now } = Reflect.get(globalThis, 'Temporal');
+
 /** Everything that isn't deterministic, and what to use instead. */
 const REFUSED: readonly [called: string, act: () => unknown, instead: string][] = [
   ['Math.random()', () => Math.random(), 'Use this.random()'],
   ['crypto.randomUUID()', () => crypto.randomUUID(), 'Use this.random()'],
   ['crypto.getRandomValues()', () => crypto.getRandomValues(bytes), 'Use this.random()'],
   ['Date.now()', () => Date.now(), 'Use this.now()'],
+  ['Temporal.Now.instant()', () => Now.instant(), 'Use this.now()'],
+  ['Temporal.Now.timeZoneId()', () => Now.timeZoneId(), 'Name a time zone'],
   ['new Date()', () => new Date(), 'Use this.now()'],
   ['Date()', () => Date(), 'Use this.now()'],
   ['Intl.DateTimeFormat().format()', () => Intl.DateTimeFormat().format(), 'Use this.now()'],
@@ -167,6 +172,12 @@ test('Date still works with instanceof, static functions and subclasses', () => 
   expect(new (class Day extends Date {})(0).getTime()).toBe(0);
 });
 
+test('a handler may make a date from a number', () => {
+  let iso = '';
+  boot(Idle).call('p1', 'serve', () => void (iso = new Date(0).toISOString()));
+  expect(iso).toBe('1970-01-01T00:00:00.000Z');
+});
+
 test('a rule broken in one run does not show up in the next', () => {
   ruleBrokenBy(() => boot(Idle).call('p1', 'serve', () => void Math.random()));
   expect(() => boot(Idle).call('p1', 'serve', () => {})).not.toThrow();
@@ -180,10 +191,7 @@ describe('refuses a promise', () => {
       }
     }
     const rule = ruleBrokenBy(() => boot(Sleeper));
-    expect(rule.message).toBe(
-      'p1 returned a promise from start(). Handlers run to completion, so remove async and await. ' +
-        'To wait, set a timer or wait for a message.',
-    );
+    expect(rule.message).toBe(`p1 returned a promise from start(). ${NO_WAITING}`);
     expect(rule.where, 'no line of the stack is to blame').toBeUndefined();
   });
 

@@ -12,8 +12,7 @@ function guardGlobals(): void {
   refuse(Date, 'now', 'Date.now()', USE_NOW);
   replaceClass<DateConstructor>(globalThis, 'Date', {
     construct(target, args, newTarget) {
-      if (isInHandlerOrCheck() && !(allowsRich && args.length > 0))
-        throw refusal('new Date()', USE_NOW);
+      if (isInHandlerOrCheck() && args.length === 0) throw refusal('new Date()', USE_NOW);
       return Reflect.construct(target, args, newTarget) as object;
     },
     apply(target, self, args) {
@@ -25,6 +24,9 @@ function guardGlobals(): void {
     if (isInHandlerOrCheck()) throw refusal(called, USE_NOW);
     return undefined;
   });
+  const { Now } = Object(Reflect.get(globalThis, 'Temporal'));
+  // The library runs people's own programs, which may ask for their zone.
+  if (Now) refuse(Now, 'timeZoneId', 'Temporal.Now.timeZoneId()', NAME_ZONE, () => allowsRich);
   refuse(Math, 'random', 'Math.random()', USE_RANDOM);
   refuse(performance, 'now', 'performance.now()', USE_NOW);
   for (const name of ['setTimeout', 'setInterval', 'setImmediate', 'queueMicrotask'] as const) {
@@ -43,11 +45,17 @@ function guardGlobals(): void {
 }
 
 /** Wraps `owner[key]`, so that code under test can't call it. The error names it as `called`, and advises `instead`. */
-function refuse(owner: object, key: string, called: string, instead: string): void {
+function refuse(
+  owner: object,
+  key: string,
+  called: string,
+  instead: string,
+  isAllowed = () => false,
+): void {
   const original: unknown = Reflect.get(owner, key);
   if (typeof original !== 'function') return;
   const guarded = disguiseAs(original as () => unknown, (self, args) => {
-    if (isInHandlerOrCheck()) throw refusal(called, instead);
+    if (isInHandlerOrCheck() && !isAllowed()) throw refusal(called, instead);
     return Reflect.apply(original, self, args);
   });
   Object.defineProperty(owner, key, { value: guarded, configurable: true, writable: true });
@@ -81,6 +89,7 @@ const REPLAY = 'so that the same seed always gives the same run.';
 const NO_PROCESS_HERE = `Nothing here may depend on time or chance, ${REPLAY}`;
 const USE_RANDOM = `Use this.random() instead, ${REPLAY}`;
 const USE_NOW = `Use this.now() instead, the clock of this process, ${REPLAY}`;
+const NAME_ZONE = `Name a time zone instead, such as 'UTC', ${REPLAY}`;
 const USE_TIMER =
   'Use this.setTimer(name, ms) and the timeout handler instead, because time is virtual here.';
 const USE_SEND = 'Use this.send(to, message) instead, because there is no other network here.';

@@ -13,6 +13,7 @@ import {
   leaveHandler,
   running,
 } from './running.ts';
+import { NO_WAITING } from './no-waiting.ts';
 import { RuleBroken } from './rule-broken.ts';
 import { settings } from './run-settings.ts';
 import { beginStep, countLine, isTooMany, repeatingPlace, Runaway } from './runaway.ts';
@@ -385,10 +386,7 @@ function isClass<P extends Process<never>>(maker: Maker<P>): maker is new () => 
 function refusePromise(returned: PromiseLike<unknown>, handler: string): never {
   // Nobody waits for it, so an error in it must not count as unhandled.
   returned.then(undefined, () => {});
-  throw new RuleBroken(
-    `${culprit()} returned a promise from ${handler}. ${NO_PROMISES}`,
-    'nowhere',
-  );
+  throw new RuleBroken(`${culprit()} returned a promise from ${handler}. ${NO_WAITING}`, 'nowhere');
 }
 
 /** Limits for one handler, above what any needs. Each call is an entry of the trace, which a report has to read. */
@@ -396,5 +394,3 @@ const MAX_SENDS = 20_000;
 const MAX_ACTS = 30_000;
 const OUTSIDE_A_HANDLER =
   'outside its handlers: after an await, in a callback, or by another process. A process can only act inside receive, timeout and start.';
-const NO_PROMISES =
-  'Handlers run to completion, so remove async and await. To wait, set a timer or wait for a message.';

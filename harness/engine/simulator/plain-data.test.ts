@@ -47,6 +47,11 @@ const NOT_PLAIN: readonly [unknown, sentence: string][] = [
   [{ type: 'get', reply: () => {} }, 'message.reply is a function'],
   [{ items: [1, 2, { callback() {} }] }, 'message.items[2].callback is a function'],
   [{ ballot: new Ballot() }, 'message.ballot is an instance of Ballot'],
+  [
+    { wait: Reflect.get(globalThis, 'Temporal').Duration.from('PT1S') },
+    'message.wait is a Temporal.Duration (use its toString(), and read that with Temporal.Duration.from)',
+  ],
+  [{ ids: new Set().values() }, 'message.ids is a generator or an iterator (use [...it])'],
   [{ at: new Error('no') }, 'message.at is an instance of Error'],
   [{ bytes: new Uint8Array(2) }, 'message.bytes is an instance of Uint8Array'],
   [{ votes: new Map() }, 'message.votes is a Map (use an object, or [...it])'],

@@ -3,7 +3,7 @@
 // errors.
 import { culprit } from './running.ts';
 import { RuleBroken } from './rule-broken.ts';
-import { detailsOf, isLiteral } from './show.ts';
+import { detailsOf, isLiteral, temporalKindOf } from './show.ts';
 import { withoutStack } from './stack.ts';
 import { work } from './work.ts';
 
@@ -146,6 +146,10 @@ function findFault(value: unknown, path: string, above: readonly unknown[]): str
     return findFault(parts, `[...${path}]`, [...above, value]);
   }
   if (!Array.isArray(value) && !isLiteral(value)) {
+    const temporal = temporalKindOf(value);
+    if (temporal !== undefined)
+      return `${path} is a ${temporal} (use its toString(), and read that with ${temporal}.from)`;
+    if (value instanceof Iterator) return `${path} is a generator or an iterator (use [...it])`;
     const kind = value.constructor?.name ?? 'an object of its own kind';
     return value instanceof Map || value instanceof Set
       ? `${path} is a ${kind} (use an object, or [...it])`

@@ -24,6 +24,12 @@ export function isLiteral(value: object): boolean {
   return prototype === Object.prototype || prototype === null;
 }
 
+/** The kind of a Temporal value, such as `Temporal.Instant`. Undefined for all other objects. */
+export function temporalKindOf(value: object): string | undefined {
+  const tag: unknown = Reflect.get(value, Symbol.toStringTag);
+  return typeof tag === 'string' && tag.startsWith('Temporal.') ? tag : undefined;
+}
+
 /** What an error carries beside its name, message and stack, such as `cause` and `code`. */
 export function detailsOf(error: Error): Record<string, unknown> {
   const keys = Object.getOwnPropertyNames(error).filter(
@@ -59,6 +65,7 @@ function write(value: unknown, above: readonly unknown[]): string {
     const details = inner(detailsOf(value));
     return `${value.name}: ${value.message}${details === '{}' ? '' : ` ${details}`}`;
   }
+  if (temporalKindOf(value) !== undefined) return String(value);
   const fields = Object.entries(value).map(([key, item]) => `${key}: ${inner(item)}`);
   const text = fields.length === 0 ? '{}' : `{ ${fields.join(', ')} }`;
   return isLiteral(value) ? text : `${value.constructor?.name ?? ''} ${text}`;

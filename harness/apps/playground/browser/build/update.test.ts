@@ -187,6 +187,17 @@ describe('typing', () => {
     expect(headlineOf(unreadable('No imports.'))).toEqual(['No imports.', '', 'bad']);
   });
 
+  test("code that only this browser can't run isn't red, and keeps its score", () => {
+    const diagnosis = { kind: 'unusable file', isHostsFault: true } as const;
+    const sentence = 'It lacks two things.\n· One.\n· Two.';
+    const { state, kinds } = after(
+      quorum,
+      reported({ kind: 'unreadable', sentence, diagnosis, where: '' }),
+    );
+    expect(headlineOf(state)).toEqual(['It lacks two things.', '· One.\n· Two.', 'open']);
+    expect(kinds).not.toContain('keep score');
+  });
+
   describe.each<FailureDiagnosis>([
     { kind: 'syntax error' },
     { kind: 'undefined name', name: 'tim' },

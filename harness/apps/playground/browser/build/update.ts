@@ -300,6 +300,9 @@ function record(state: State, report: ThreadMessage): Update {
     case 'walked':
       return [{ ...state, play: new ManualRun(report.run) }];
     case 'unreadable':
+      // Code that this browser can't run may be right, so it keeps its score.
+      if (report.diagnosis?.isHostsFault)
+        return [{ ...idle, trouble: { ...troubleOf(report), isHostsFault: true } }];
       return [{ ...idle, trouble: troubleOf(report) }, NO_SCORE];
     case 'worker failed':
       return [{ ...idle, trouble: { sentence: report.sentence } }];

@@ -9,6 +9,7 @@ import { ICONS } from '../../../../web/icons.ts';
 import { showViewing } from './code-view.ts';
 import type { Editor } from './editor/editor.ts';
 import { showFinish } from './result/finish.ts';
+import { splitOffCode } from '../../../../engine/simulator/no-waiting.ts';
 import { headlineOf } from './result/headline.ts';
 import { showHints } from './task/hints.ts';
 import { showRunPane } from './result/run-view.ts';
@@ -140,7 +141,13 @@ function showHeadline(state: State): void {
   if (element('say').textContent.trim() !== say) element('outcome').scrollTop = 0;
   fill('say', [pane === 'green' ? ICONS.tick : '', say]);
   const why = more || (outcome?.verdict === 'violated' && rule ? `The rule: ${rule.promise}` : '');
-  fill('more', [why, shownGreenBefore(state)].filter(Boolean).join('\n'));
+  const { prose, code } = splitOffCode(why);
+  fill('more', [
+    [prose, shownGreenBefore(state)].filter(Boolean).join('\n'),
+    code.length > 0
+      ? html`<code class="pattern">${code.join('\n').replaceAll(/^│ /gm, '')}</code>`
+      : '',
+  ]);
   element('told').className = pane === 'green' ? 'built' : look;
   element('say').classList.toggle('long', say.length > MAX_LARGE_HEADLINE);
 }

@@ -9,6 +9,7 @@ import {
   type State,
 } from '../state.ts';
 import { failureFactsOf } from '../../../../../engine/counterexample/failure-facts.ts';
+import { splitOffCode } from '../../../../../engine/simulator/no-waiting.ts';
 
 /** The large sentence at the top of the page, the smaller ones below it, and their colour. */
 export type Headline = readonly [say: string, more: string, look: 'good' | 'bad' | 'open' | ''];
@@ -16,7 +17,11 @@ export type Headline = readonly [say: string, more: string, look: 'good' | 'bad'
 export function headlineOf(state: State): Headline {
   const { exercise, trouble } = state;
   const pane = paneOf(state);
-  if (pane === 'trouble') return [trouble?.sentence ?? '', '', 'bad'];
+  if (pane === 'trouble') {
+    // Several refusals are a list below their first line.
+    const [say = '', ...more] = (trouble?.sentence ?? '').split('\n');
+    return [say, more.join('\n'), trouble?.isHostsFault ? 'open' : 'bad'];
+  }
   if (pane === 'play') return headlineOfPlay(state);
   const achieved = shownAchievement(state)?.sentence;
   if (pane === 'green') {
@@ -48,7 +53,8 @@ export function headlineOf(state: State): Headline {
   // The first sentence is the headline. The others say why.
   const [say = '', ...more] = failureFactsOf(outcome).sentence.split(/(?<=[.!?]) (?=\S)/);
   // The dependencies of a cycle are a list, with a line for each.
-  return [say, more.join(' ').replaceAll('. · ', '.\n· '), look];
+  const why = more.join(' ').replaceAll('. · ', '.\n· ');
+  return [say, [why, ...splitOffCode(outcome.parts?.sentence ?? '').code].join('\n'), look];
 }
 
 /** What a run has broken, and in an outage what to do about it. */
