@@ -19,7 +19,7 @@ export function isForInstructors(/** @type {string} */ path) {
 
 const FOR_STUDENTS = [
   /^(README|WORKSHOP|CHANGELOG)\.md$|^LICENSE$/,
-  /^(package(-lock)?|tsconfig)\.json$|^pnpm-workspace\.yaml$|^vitest\.config\.ts$/,
+  /^(package(-lock)?|[jt]sconfig)\.json$|^pnpm-workspace\.yaml$|^vitest\.config\.ts$/,
   /^\.(editorconfig|gitattributes|gitignore|npmrc|oxfmtrc\.json|oxlintrc\.json)$/,
   /^\.ci\/(run|install-programs)$|^\.devcontainer\/devcontainer\.json$/,
   /^\.vscode\/((extensions|launch|settings|tasks)\.json|authors\.code-workspace)$/,

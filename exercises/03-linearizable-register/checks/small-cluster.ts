@@ -7,6 +7,7 @@ import {
   type Exploration,
   GRACE_MS,
   type ProcessId,
+  type Process,
 } from '#harness';
 import { historyAfter, type HistoryInvariant } from '../../shared/linearizable-history.ts';
 import { versionOf } from '../../shared/versions.ts';
@@ -22,7 +23,8 @@ export const aliceCan = {
   timeOut: {
     label: 'time is up',
     act: (process) => {
-      if (process instanceof AbdRegister && process.operation) process.timeout('operation');
+      if (process instanceof AbdRegister && process.operation)
+        (process as Process<never>).timeout('operation');
     },
   },
 } satisfies Record<string, Call<Replica | AbdRegister>>;

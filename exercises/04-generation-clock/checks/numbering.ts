@@ -39,7 +39,10 @@ function firstGeneration(): number {
       .hold()
       .call('east', 'runs', calls.runs)
       .held('east');
-    return Math.max(1, (first as Message | undefined)?.generation ?? 1);
+    return Math.max(
+      1,
+      (first as Extract<Message, { type: 'prepare' }> | undefined)?.generation ?? 1,
+    );
   } catch {
     return 1; // It will fail again when the table lets it run.
   }

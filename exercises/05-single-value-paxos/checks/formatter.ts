@@ -6,12 +6,13 @@ import {
   type ProcessView,
   type Seen,
 } from '../../shared/process-views.ts';
-import type { Ballot, Message, Proposal } from '../single-value-paxos.ts';
+import type { Ballot, Proposal } from '../single-value-paxos.ts';
 import { SLOW_DISK_TIMER } from './cluster.ts';
+import type { GivenMessage } from './messages.ts';
 import { ballotName } from './wording.ts';
 
 /** How the diagrams show a message, a timer, and the state of a process. */
-export const formatter: Formatter<Message> = {
+export const formatter: Formatter<GivenMessage> = {
   says: {
     prepare: ({ ballot }) => `prepare ${ballotName(ballot)}`,
     promise: ({ ballot, accepted }) =>
@@ -26,10 +27,10 @@ export const formatter: Formatter<Message> = {
 };
 
 /** An acceptor that keeps its promise and its vote as the solution does. Undefined for any other process. */
-function acceptorInFields(seen: Seen<Message>): ProcessView | undefined {
+function acceptorInFields(seen: Seen<GivenMessage>): ProcessView | undefined {
   if (!('round' in Object(seen.fields['promised']) && 'accepted' in seen.fields)) return undefined;
   const { promised, accepted } = heldFields(seen, ['promised', 'accepted']) as {
-    promised?: Ballot;
+    promised?: Ballot & { readonly proposer?: string };
     accepted?: Proposal;
   };
   if (accepted && !accepted.ballot) return undefined;
@@ -41,7 +42,7 @@ function acceptorInFields(seen: Seen<Message>): ProcessView | undefined {
 }
 
 /** A proposer loses its client's request. An acceptor with fields of its own keeps at most what's on its disk. */
-function afterCrash(seen: Seen<Message>): ProcessView {
+function afterCrash(seen: Seen<GivenMessage>): ProcessView {
   const { is, has = [] } = seen.before;
   if (is !== '' && !is.startsWith('promised')) return { is: 'is idle' };
   return {
@@ -51,7 +52,7 @@ function afterCrash(seen: Seen<Message>): ProcessView {
 }
 
 /** Adds what a busy proposer's client wants, and how many acceptors have answered in this phase. */
-function withProgress(seen: Seen<Message>): ProcessView | undefined {
+function withProgress(seen: Seen<GivenMessage>): ProcessView | undefined {
   const view = viewInMessages(seen);
   const { is, has } = view ?? seen.before;
   if (!/^(prepares|proposes)/.test(is)) return view;
@@ -64,7 +65,7 @@ function withProgress(seen: Seen<Message>): ProcessView | undefined {
 }
 
 /** A process by what it has sent and noted, which works whatever fields people choose. */
-function viewInMessages({ sent, noted, before }: Seen<Message>): ProcessView | undefined {
+function viewInMessages({ sent, noted, before }: Seen<GivenMessage>): ProcessView | undefined {
   if ('learned' in noted)
     return {
       is: 'learned',

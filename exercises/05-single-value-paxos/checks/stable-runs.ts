@@ -3,6 +3,7 @@
 import { breaksRule, cover, declareRules, hangs, percentsOf, same, waitUntil } from '#harness';
 import type { FaultPlan, ProcessId, Simulation, Situations, Trace, TraceEvent } from '#harness';
 import { Acceptor, compare, lowest, type Message } from '../single-value-paxos.ts';
+import type { GivenMessage } from './messages.ts';
 import { lastBallot, LUNCHES, PATIENCE_MS, rankedProposers, SLOW_DISK_TIMER } from './cluster.ts';
 import { attemptsOf, learnedIn, type Paxos, type PaxosHistory } from './state.ts';
 import { askFor, membersOf, playRequests, type Request, startCluster } from './timed-runs.ts';
@@ -286,7 +287,7 @@ function measureFixedLimit(probe: Simulation, id: ProcessId, judge: Paxos): numb
 /** When a proposer has begun each of its ballots. */
 function ballotTimes({ trace }: Simulation, id: ProcessId): readonly number[] {
   const prepares = trace.all('send').filter((sent) => typeSent(sent, id) === 'prepare');
-  const ballots = prepares.map(({ message }) => (message as Message).ballot);
+  const ballots = prepares.map(({ message }) => (message as GivenMessage).ballot);
   return prepares.filter((_, nth) => !same(ballots[nth], ballots[nth - 1])).map(({ at }) => at);
 }
 
@@ -345,8 +346,10 @@ const slowAcceptor = (ms: number) =>
       this.setTimer(`${SLOW_DISK_TIMER} ${n}`, ms);
     }
 
-    override timeout(timer: string): void {
-      if (!timer.startsWith(SLOW_DISK_TIMER)) return super.timeout(timer);
+    // An attempt's `timeout` may take no parameter, so the types here have to fit that, too.
+    override timeout(timer = ''): void {
+      if (!timer.startsWith(SLOW_DISK_TIMER))
+        return (super.timeout as (timer: string) => void).call(this, timer);
       const [message, from] = this.waiting[Number(timer.slice(SLOW_DISK_TIMER.length)) - 1]!;
       super.receive(message, from);
     }

@@ -43,8 +43,9 @@ export function run(
 
     override receive(message: Message, from: ProcessId): void {
       // A server may ignore a request with a higher term. Only its answer shows whether it joined that term.
+      const { term } = message as { readonly term: number };
       if (message.type !== 'PreVote' && message.type !== 'RequestVote')
-        seen.push({ at: this.now(), id: this.id, what: message.type, term: message.term, from });
+        seen.push({ at: this.now(), id: this.id, what: message.type, term, from });
       super.receive(message, from);
     }
 

@@ -15,7 +15,7 @@ type Small = Exploration<Process<Message>, Past, 'note' | 'send' | 'deliver' | '
  */
 class LeaseTimersWorker extends Worker {
   protected override setTimer(timer: string, ms: number): void {
-    if (timer === 'work' && ms === 0) this.timeout(timer);
+    if (timer === 'work' && ms === 0) (this as Process<never>).timeout(timer);
     else if (timer !== 'work' && timer !== 'ledger') super.setTimer(timer, ms);
   }
 }

@@ -25,7 +25,7 @@ export const writeAheadLog: Formatter<Message> = {
       return { is: 'waits for an answer' };
     if (got?.type === 'saved')
       return { is: `knows that ${named(`${got.key}=${got.value}`)} is saved` };
-    if (got?.type === 'value') return { is: `got ${writeAheadLog.says.value(got)}` };
+    if (got?.type === 'value') return { is: `got ${writeAheadLog.says.value!(got)}` };
     if (got?.type === 'rewound') return { is: `went back to ${entries(got.to)}` };
     const file = fields['fileView'] as FileView | undefined;
     if (file !== undefined) {

@@ -60,11 +60,12 @@ export class Server extends Reads {
     }
   }
 
-  override timeout(timer: string): void {
+  // An attempt's `timeout` may take no parameter, so the types here have to fit that, too.
+  override timeout(timer = ''): void {
     if (timer === TIMERS.election) this.raftCampaign();
     else if (timer === TIMERS.heartbeat) this.raftBeat();
     else if (timer === TIMERS.apply) this.raftApply();
-    else super.timeout(timer);
+    else (super.timeout as (timer: string) => void).call(this, timer);
   }
 
   // ── For the attempt ────────────────────────────────────────────────────────────────────────────

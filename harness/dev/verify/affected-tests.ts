@@ -9,7 +9,7 @@ import { folders } from '../../workspace/exercises/catalog.ts';
 // prettier-ignore
 export const TESTS_BY_FOLDER: readonly (readonly [changed: RegExp, words: string])[] = [
   [/^((harness|slides)\/.*\.test\.ts)$/, '$1'],
-  [/^(exercises\/(\d\d-|outages\/)|solutions\/\d\d-)/, 'dev/checks/ steps.mutation game-board'],
+  [/^(exercises\/(\d\d-|outages\/)|solutions\/\d\d-)/, 'dev/checks/ steps.mutation game-board right-answers.slow'],
   [/^(harness\/(library|dev\/package)|docs\/library)\//, 'library/ planted'],
   [/^(slides|harness\/apps\/slides)\//, 'slides e2e/instructor/room -leaks'],
   [/^(harness\/dev\/verify|\.github\/new-exercise)\//, 'verify vacuity'],

@@ -5,9 +5,12 @@ import { STEPS, type Trace, type TraceEvent } from '../simulator/trace.ts';
 
 /** A state formatter: how a system's messages, timers and processes are shown. */
 export interface Formatter<Message extends { readonly type: string }> {
-  /** A message as a sentence of its protocol: `append after entry 2 of term 4: nothing new`. */
+  /**
+   * A message as a sentence of its protocol: `append after entry 2 of term 4: nothing new`. A type may be missing,
+   * because an answer may add messages of its own, which are shown with their fields.
+   */
   readonly says: {
-    readonly [Type in Message['type']]: (message: Extract<Message, { type: Type }>) => string;
+    readonly [Type in Message['type']]?: (message: Extract<Message, { type: Type }>) => string;
   };
   /** What a process does when this timer runs out: `stops waiting`. */
   readonly timeouts?: (timer: string) => string | undefined;

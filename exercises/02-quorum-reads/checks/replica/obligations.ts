@@ -5,28 +5,31 @@ import type { Message, Store } from '../../quorum-reads.ts';
 import type { ReplicaRun } from './one-replica.ts';
 import { DISK_MS } from './step.ts';
 
+/** A request or a reply. An answer may add other messages, which needn't name a key. */
+type AboutKey = Extract<Message, { type: 'fetch' | 'fetched' | 'store' | 'stored' }>;
+
 /** Each request gets a reply with its number and its key, unless the replica crashes first. */
 export function repliesToAll(run: ReplicaRun): void {
   const { trace } = run;
   const sent = trace.all('send').filter(({ process }) => process === 'r1');
   const allCrashes = trace.all('crash');
   for (const asked of trace.all('deliver')) {
-    const { type, request, key } = asked.message as Message;
+    const { type, request, key } = asked.message as AboutKey;
     if (asked.process !== 'r1' || (type !== 'fetch' && type !== 'store')) continue;
     // A replica may also refuse to store something old, with a message of its own.
     const isReply = ({ to, message, index }: (typeof sent)[number]) =>
       index > asked.index &&
       to === asked.from &&
-      ((message as Message).type === 'fetched') === (type === 'fetch');
-    const namesRequest = (reply: Partial<Message>) =>
+      ((message as AboutKey).type === 'fetched') === (type === 'fetch');
+    const namesRequest = (reply: Partial<AboutKey>) =>
       (reply.request ?? request) === request && (reply.key ?? key) === key;
-    if (sent.some((each) => isReply(each) && namesRequest(each.message as Message))) continue;
+    if (sent.some((each) => isReply(each) && namesRequest(each.message as AboutKey))) continue;
     if (allCrashes.some(({ index, at }) => index > asked.index && at <= asked.at + DISK_MS))
       continue;
     // The request has no reply, so the check fails. The rest only chooses the sentence.
     const wrong = sent.find((each) => isReply(each) && each.cause === asked.index);
     if (wrong !== undefined) {
-      const reply = wrong.message as Message;
+      const reply = wrong.message as AboutKey;
       unexpected(
         `r1 got request ${request} for ${show(key)}, but its reply says request ${reply.request} for ${show(reply.key)}.`,
         trace,
@@ -50,5 +53,7 @@ export function repliesToAll(run: ReplicaRun): void {
 /** The `store` messages that have arrived, in the whole trace or `before` one of its entries. */
 export function storesTo(trace: Trace, before = Infinity): readonly Store[] {
   const all = trace.all('deliver').filter(({ index }) => index < before);
-  return all.map(({ message }) => message as Message).filter((message) => message.type === 'store');
+  return all
+    .map(({ message }) => message as AboutKey)
+    .filter((message) => message.type === 'store');
 }
