@@ -20,6 +20,7 @@ import {
 import type { Outcome } from '../teaching/guarantee/judge.ts';
 import { type ExerciseResult, run, type RunOptions } from '../workspace/runner/run.ts';
 import { checkOnly } from '../workspace/runner/check-only.ts';
+import { completeGuaranteeName } from './asked-guarantee.ts';
 import { runAskedSolution } from './asked-solution.ts';
 import { judgeShownFailure } from './shown-failure.ts';
 import { describeTakenId, listScenarios } from '../workspace/exercises/own-scenarios.ts';
@@ -41,6 +42,10 @@ export function takesWhatToJudge(command: Command): Command {
     .addArgument(guaranteeArgument())
     .addOption(fromOption())
     .hook('preAction', runAskedSolution)
+    .hook('preAction', (self) => {
+      const { from, all } = self.opts();
+      return completeGuaranteeName(self, from !== undefined || all === true);
+    })
     .addOption(onlyOption())
     .addOption(seedOption())
     .addOption(runsOption('how many random runs for each guarantee'));

@@ -6,6 +6,7 @@ import { UserError } from '../../base/user-error.js';
 import { askedAttempt } from '../../workspace/progress/asked-exercise.ts';
 import { betsOf } from '../../workspace/progress/bets.ts';
 import { countShown, rememberShown } from '../../workspace/progress/shown.ts';
+import { completeGuaranteeName } from '../asked-guarantee.ts';
 import { exerciseArgument } from '../options.ts';
 import { runMistake } from '../../workspace/runner/run-mistake.ts';
 import { paint, paintStory } from '../../workspace/terminal/paint.ts';
@@ -21,6 +22,7 @@ export const command = new Command()
   .description('Changes a line of the solution, and lets you bet which guarantee that breaks.')
   .addArgument(exerciseArgument())
   .argument('[guarantee]', 'your bet. In a terminal, it asks for one')
+  .hook('preAction', (self) => completeGuaranteeName(self))
   .action(bet);
 
 /** Takes a bet on the question that a green exercise offers, shows the answer, and names the next question. */

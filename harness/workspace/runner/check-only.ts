@@ -18,11 +18,13 @@ export async function checkOnly(only: string, results: readonly ExerciseResult[]
       `npm run catch ${numberOf(exercise)}`,
     );
   const { guaranteeTable } = await import('../exercises/guarantee-table.ts');
+  const { exercisesWithGuarantee } = await import('../exercises/guarantee-names.ts');
+  const [other] = exercisesWithGuarantee(only).filter(({ id }) => id !== exercise.id);
   const all = guaranteeTable(exercise).map(({ id }) => id);
   const similar = all.filter((id) => only.split('-').some((word) => id.includes(word)));
   const choice = (similar.length > 0 ? similar : all).join(', ');
   throw new UserError(
     `There is no guarantee '${only}' in ${exercise.id}. There are: ${choice}.`,
-    `npm test ${numberOf(exercise)}`,
+    other ? `npm test ${numberOf(other)} ${only}` : `npm test ${numberOf(exercise)}`,
   );
 }
