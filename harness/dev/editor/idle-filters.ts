@@ -1,5 +1,7 @@
 import type { Plugin } from 'vite';
 import type { Reporter, Vitest } from 'vitest/node';
+import { importCompiled } from '../../workspace/build/import-compiled.ts';
+import type * as names from '../../workspace/exercises/guarantee-names.ts';
 
 /**
  * A vitest plugin that fails the run if a filter on the command line matches no test, as after a typo. By itself,
@@ -25,10 +27,15 @@ function reporter(vitest: Vitest, files: readonly string[]): Reporter {
         process.exit(1);
       }
     },
-    onTestRunEnd(modules) {
+    async onTestRunEnd(modules) {
       const pattern = vitest.config.testNamePattern?.source;
       if (!pattern || modules.some((module) => module.state() !== 'skipped')) return;
-      console.error(`No test matches '${pattern}'.\nNext: npx vitest list ${files.join(' ')}`);
+      const { exercisesWithGuarantee } = await importCompiled<typeof names>(
+        'workspace/exercises/guarantee-names.js',
+      );
+      const [other] = exercisesWithGuarantee(pattern);
+      const next = other ? `run ${other.folder} -t ${pattern}` : `list ${files.join(' ')}`;
+      console.error(`No test matches '${pattern}'.\nNext: npx vitest ${next}`);
       process.exitCode = 1;
     },
   };
