@@ -13,6 +13,7 @@ import { diffsIn, outageIn } from '../../workspace/exercises/outage.ts';
 import { rightAnswers } from '../../workspace/exercises/right-answers.ts';
 import { unwrittenStub } from '../../workspace/exercises/stub-in-git.ts';
 import { ROOT } from '../../workspace/system/paths.js';
+import { save } from '../../workspace/system/save.ts';
 import { makeTemporaryFolder } from '../../workspace/system/temporary-folder.ts';
 import { askedOutages, ourExercises } from '../checks/asked.ts';
 
@@ -96,8 +97,8 @@ test('npx tsc starts from the files that people write, and from none of the give
 });
 
 test("with any right answer, it finds mistakes in people's tests, and none in the kata's files", () => {
-  const mistaken = `${asked[0]?.folder}-0/mistaken.test.ts`;
-  writeFileSync(join(kata, mistaken), "export const count: number = 'one';");
+  const mistaken = 'exercises/00-majority-quorum/mistaken.test.ts';
+  save(join(kata, mistaken), "export const count: number = 'one';");
   // Some right answers are quick edits of the solution, whose own types nobody has brought up to date.
   const errors = tsc('--singleThreaded').filter(
     (line) => /^\S/.test(line) && !answers.has(line.replace(/\(.*/, '')),
