@@ -57,6 +57,8 @@ export function followSaves(): Plugin {
           (glob) => glob !== globOfFolder(folder),
         );
         const cwd = posix.join(root, folder);
+        // An answer's files are read together, so a save of one makes all of them stale.
+        for (const name of globSync('*.ts', { cwd })) vitest.invalidateFile(posix.join(cwd, name));
         const tests = isTestFile(file)
           ? [file]
           : globSync(`**/${TEST_FILE_GLOB}`, { cwd }).map((name) =>
