@@ -33,11 +33,7 @@ export async function encodeLink(link: Link): Promise<string> {
   const bytes = await new Response(
     text.pipeThrough(new CompressionStream('deflate-raw') as never) as never,
   ).arrayBuffer();
-  // Commands make links too, and one that has loaded an attempt no longer has `toBase64`.
-  const base64 = btoa(
-    Array.from(new Uint8Array(bytes), (byte) => String.fromCodePoint(byte)).join(''),
-  );
-  return `${FORMAT}.${base64.replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '')}`;
+  return `${FORMAT}.${new Uint8Array(bytes).toBase64({ alphabet: 'base64url', omitPadding: true })}`;
 }
 
 /** What's in a link, or what's wrong with it. */
@@ -48,8 +44,7 @@ export async function decodeLink(
   const [, format, body = ''] = /^(?:(\d+)\.)?([\w-]*)/.exec(part) ?? [];
   if (format !== undefined && format !== FORMAT) return 'other version';
   try {
-    const base64 = atob(body.replaceAll('-', '+').replaceAll('_', '/'));
-    const text = await inflated(Uint8Array.from(base64, (each) => each.codePointAt(0) as number));
+    const text = await inflated(Uint8Array.fromBase64(body, { alphabet: 'base64url' }));
     if (text === '') return 'cut off';
     if (format === undefined) return { code: text };
     const { value: link } = parseJson(text, Link);

@@ -155,9 +155,7 @@ export function fingerprint(sentence: string): string {
 
 /** A random key of 128 bits. It doesn't use `randomUUID`, which browsers only offer with HTTPS. */
 export function newKey(): string {
-  const bytes = crypto.getRandomValues(new Uint8Array(16));
-  // The room may have loaded a solution for its hand-out, and that withholds `toHex` from the whole process.
-  return [...bytes].map((byte) => byte.toString(16).padStart(2, '0')).join('');
+  return crypto.getRandomValues(new Uint8Array(16)).toHex();
 }
 
 export const KEY = /^[\da-f]{32}$/;

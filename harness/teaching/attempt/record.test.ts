@@ -29,6 +29,7 @@ test.each([
   'let [a, b] = [1, 2]; [a, b] = [b, a]; if (a < b) return a; else if (b) return(b); else return 0;',
   'const a = new Set<number>(); [1, 2].forEach((n) => { a.add(n) }); return [...a].map((n) => ({ n }));',
   'let n = 0; return[(n++, n)<(n++), typeof n==="number", n<n+1===!n, (n as number)>=++n];',
+  'const log: number[] = []; { using a: Disposable = { [Symbol.dispose]() { log.push(2) } }; log.push(1) } for (using b of [null]) log.push(3); return log;',
   'try { throw new Error("x") } catch (e) { return (e as Error).message }',
   'return [new Box().next(), new Box().twice(2), new Box().first];',
   'const box = new Box(); box.counted.push(1); return box.next();',

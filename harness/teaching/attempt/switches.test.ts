@@ -37,6 +37,17 @@ test('the code behaves as it did until a change is switched on', () => {
   expect(resultsWith(5, 'is left out')).toEqual([0, 0]);
 });
 
+test('a line that `using` runs at the end of a block can be left out', () => {
+  const { resultsWith } = switched(`function count(vote, term, seen) {
+    { using scope = { [Symbol.dispose]() {
+      seen.push(term);
+    } }; }
+    return seen.length;
+  }`);
+  expect(resultsWith()).toEqual([1, 1]);
+  expect(resultsWith(3, 'is left out')).toEqual([0, 0]);
+});
+
 test('parentheses and comments around an operator change nothing', () => {
   const { resultsWith } = switched(
     'function count(vote, term) { return(vote.term) /* < */ >= (term) }',

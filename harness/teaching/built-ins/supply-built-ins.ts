@@ -1,5 +1,5 @@
 // Gives attempts the two iterator helpers that browsers have and Node 26 lacks, so that the same code gets the same
-// verdict on every host. withheld.ts removes the other members that only some hosts have.
+// verdict on every host. withheld.ts removes the other members that Node 26 lacks.
 import { publishGuard } from '../../engine/simulator/running.ts';
 
 const HELPERS = {

@@ -14,10 +14,13 @@ const LINES = [
   'namespace Limits { export const most = 1; }',
   'new Set([1]).values().map(String).join();',
   'Error.isError(1);',
+  'Temporal.Duration.from({ seconds: 1 });',
+  'JSON.rawJSON("1");',
 ];
+const EVERYWHERE = "Uint8Array.fromHex('ff').toBase64();";
 const folder = makeTemporaryFolder();
 const attempt = join(folder, 'attempt.ts');
-writeFileSync(attempt, [...LINES, 'Math.sumPrecise([1]);'].join('\n'));
+writeFileSync(attempt, [...LINES, 'Math.sumPrecise([1]);', EVERYWHERE].join('\n'));
 const WITHHELD = LINES.length + 1;
 
 function refusedLines(project: string): readonly number[] {
