@@ -1,6 +1,8 @@
 import { basename, join } from 'node:path';
 import { normalizePath, type Plugin } from 'vite';
 import { findLoadError } from '../../teaching/attempt/load-exports.ts';
+import { fileAt, importedName } from '../../teaching/attempt/own-files.ts';
+import { pathBeside } from '../../teaching/attempt/split-attempt.ts';
 import { readAttempt } from '../../workspace/exercises/load-attempt.ts';
 import { readUntrustedAttempt, unwrap } from '../../workspace/runner/load-result.ts';
 
@@ -12,7 +14,11 @@ import { readUntrustedAttempt, unwrap } from '../../workspace/runner/load-result
  * It also serves the worker that runs the file, as `/mine/06-raft-leader-election.worker.js`.
  */
 export function serveAttempts(attempts: string): Plugin {
+  /** The exercise of each file that has been asked for, and of those that it imports. */
   const exercises = new Map<string, string>();
+  const mainFileOf = (exercise: string) =>
+    normalizePath(join(attempts, exercise, `${exercise.slice(3)}.ts`));
+  const readText = (exercise: string) => unwrap(readUntrustedAttempt(mainFileOf(exercise)));
   return {
     name: 'kata:mine',
     enforce: 'pre',
@@ -22,32 +28,36 @@ export function serveAttempts(attempts: string): Plugin {
         next();
       });
     },
-    resolveId(source) {
+    resolveId(source, importer = '') {
       if (WORKER.test(source)) return source;
       // Vite resolves a watched file like an import, even if it isn't there.
       if (exercises.has(source)) return source;
-      const exercise = /^\/mine\/([\w-]+)\.ts/.exec(source)?.[1];
+      const name = importedName(source);
+      const exercise = name ? exercises.get(importer) : /^\/mine\/([\w-]+)\.ts/.exec(source)?.[1];
       if (exercise === undefined) return undefined;
-      const file = normalizePath(join(attempts, exercise, `${exercise.slice(3)}.ts`));
+      const file = pathBeside(mainFileOf(exercise), name);
       exercises.set(file, exercise);
       return file;
     },
     load(id) {
       const [, ofWorker] = WORKER.exec(id) ?? [];
       if (ofWorker !== undefined) return writeWorker(ofWorker);
-      if (!exercises.has(id)) return undefined;
+      const exercise = exercises.get(id);
+      if (exercise === undefined) return undefined;
       // Vite doesn't watch files outside of slides/ by itself.
       this.addWatchFile(id);
       try {
-        return unwrap(readUntrustedAttempt(id));
-      } catch (error) {
-        return throwing(findLoadError(error)?.[0] ?? String(error));
+        return fileAt(readText(exercise), id).code;
+      } catch {
+        // `transform` says why.
+        return '';
       }
     },
-    transform(code, id) {
-      if (!exercises.has(id)) return undefined;
+    transform(_, id) {
+      const exercise = exercises.get(id);
+      if (exercise === undefined) return undefined;
       try {
-        const text = readAttempt(code, id);
+        const text = readAttempt(readText(exercise), mainFileOf(exercise), id);
         return { code: text.toString(), map: text.generateMap({ hires: true, source: id }) };
       } catch (error) {
         const [sentence, where] = findLoadError(error) ?? [String(error), id];

@@ -4,8 +4,10 @@
  * table with these numbers.
  */
 export const LIMITS = {
-  /** The longest solution has a fiftieth of it. */
+  /** All files of an attempt together. The longest solution has a fiftieth of it. */
   attemptBytes: 1_000_000,
+  /** The exercise's file and those that it imports. A project seldom needs more than five. */
+  attemptFiles: 100,
   /** Levels of brackets. The parser runs out of stack at about 500, and later with other kinds of nesting. */
   nesting: 300,
   /** The unpacked text of a link, which is mostly an attempt. */

@@ -5,6 +5,7 @@ import { putUnderTest } from '../../engine/simulator/under-test.ts';
 import { protectBuiltIns, restoreBuiltIns } from '../built-ins/built-ins.ts';
 import { CannotLoad } from '../../engine/checks/missing-code.ts';
 import type { FailureDiagnosis } from '../../engine/counterexample/failure-facts.ts';
+import { fileNameOf } from './syntax.ts';
 
 /**
  * Encodes a `CannotLoad` for another thread. Only an error's message crosses over, inside other text, so the data
@@ -44,10 +45,13 @@ export async function loadExports(
       }
       const missing = isClass ? `the class ${name}` : name;
       const isDefault = Object(loaded['default']).name === name;
+      const where = findDeclaration?.(name);
+      const home = fileNameOf(where ?? file).replace(/:\d+:\d+$/, '');
+      const passOn = `The tests only import from there, so add: export { ${name} } from './${home}';`;
       const sentence = isDefault
         ? `${file} only exports ${missing} as its default. ${NO_DEFAULT}`
-        : `${file} doesn't export ${missing}. ${EXPORTS}`;
-      return [name, standIn(new CannotLoad(sentence, findDeclaration?.(name)))];
+        : `${file} doesn't export ${missing}. ${home === file ? EXPORTS : passOn}`;
+      return [name, standIn(new CannotLoad(sentence, where))];
     }),
   );
 }
