@@ -113,6 +113,8 @@ function partsOf(finding: Finding, { plain = false, width = WIDTH }: ReportForma
     turns: turns.length > 0 ? { turns, before } : undefined,
     details,
   };
+  // A file that can't be used fails in any run, so a run would only take the room of the reasons.
+  if (finding.diagnosis?.kind === 'unusable file') return { ...story, turns: undefined };
   if (!story.turns && needed.length > 0) add('schedule', scheduleLines(needed, width).map(indent));
   const isUnfinished = trace !== undefined && (how === 'stuck' || how === 'error');
   const waiting = isUnfinished ? formatFacts(waitingAtEnd(trace), width) : [];
@@ -207,7 +209,7 @@ function indent(line: string): string {
 }
 
 /** The longest sentence, in characters. A sentence may quote a value of any size, and no screen shows more. */
-const MAX_SENTENCE = 1_000;
+export const MAX_SENTENCE = 1_000;
 /** A failure's facts have as much of its sentence as a usual screen shows, because people's `told.json` records that. */
 const MAX_QUOTED_LINES = 6;
 const MAX_ITEMS = 10;

@@ -33,6 +33,7 @@ export function pictureOf(
   traces: readonly Trace[] | undefined,
 ): RunPicture | undefined {
   if (traces === undefined || failure?.how === 'to do' || failure?.chart) return undefined;
+  if (failure?.diagnosis?.kind === 'unusable file') return undefined;
   const all = (failure === undefined ? traces : failure.traces) ?? [];
   const others = all.filter(({ length }) => length <= MAX_UNMARKED_ENTRIES);
   const rank = ({ length }: Trace) => (length <= DRAWN_ENTRIES ? length : -length);

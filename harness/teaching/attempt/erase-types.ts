@@ -5,6 +5,7 @@
 import { tsPlugin } from '@sveltejs/acorn-typescript';
 import { type Options, Parser, type TokenType, tokTypes } from 'acorn';
 import { type Extensible, indexScopes } from './parser.ts';
+import type { FileRefusal } from './refusals.ts';
 import { namesIn } from './scopes.ts';
 import { childrenOf, type Node } from './syntax.ts';
 import { type Edits, translate } from './translate.ts';
@@ -15,10 +16,12 @@ import { type Edits, translate } from './translate.ts';
  *
  * Enums, namespaces and parameter properties need code of their own. That makes their lines longer, and moves no other.
  *
- * @throws acorn's SyntaxError, TooDeep or Unsupported, with the offset in `pos`
+ * @param refusals gets the TypeScript that an attempt can't use, such as a decorator. That's erased, too
+ * @throws acorn's SyntaxError or TooDeep, with the offset in `pos`
  */
-export function eraseTypes(code: string): string {
-  const { js, added } = erased(code);
+export function eraseTypes(code: string, refusals: FileRefusal[] = []): string {
+  const { js, added, refused } = erased(code);
+  for (const refusal of refused) refusals.push(refusal);
   for (const [at, text] of added) js[at] = text + (js[at] ?? '');
   return js.join('');
 }
@@ -149,11 +152,17 @@ class Eraser {
   readonly js: string[];
   /** The code to insert at each offset. */
   readonly added = new Map<number, string>();
+  readonly refused: FileRefusal[] = [];
   readonly #edits: Edits = {
     erase: (from, to) => this.#erase(from, to),
     insert: (at, text) => this.added.set(at, (this.added.get(at) ?? '') + text),
     find: (token, from) => this.#find(token, from),
     isErased: isOnlyForTypes,
+    refuse: ({ start, end }, what, instead) => {
+      const why = `, which the tests can't run. ${instead}.`;
+      this.refused.push({ offset: start, what: `has ${what}`, why });
+      this.#erase(start, end);
+    },
   };
   readonly #code: string;
   readonly #program: Node;

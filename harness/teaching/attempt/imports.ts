@@ -31,9 +31,9 @@ export function findNeedlessImport(
   name: string,
 ): { readonly trouble: string; readonly offset: number } | undefined {
   const pattern = String.raw`import\s*\{[^}]*\b${RegExp.escape(name)}\b[^}]*\}\s*from\s*['"]([^'"]+)`;
-  const { 1: source = '', index: offset = 0 } = new RegExp(pattern).exec(file.code) ?? {};
-  if (!OTHER_EXERCISE.test(source)) return undefined;
-  return { trouble: fileTrouble(source, [name], file)!, offset };
+  const found = new RegExp(pattern).exec(file.code);
+  if (found === null || !OTHER_EXERCISE.test(found[1]!)) return undefined;
+  return { trouble: fileTrouble(found[1]!, [name], file)!, offset: found.index };
 }
 
 /** The first of an attempt's files that declares a name at its top level, and the offset of that declaration. */

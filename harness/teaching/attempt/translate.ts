@@ -12,16 +12,8 @@ export interface Edits {
   find(token: string, from: number): number;
   /** Whether a declaration is only for the type checker. */
   isErased(node: Node): boolean;
-}
-
-/** TypeScript that an attempt can't use. The message continues a sentence that begins with the file's name. */
-export class Unsupported extends Error {
-  readonly pos: number;
-
-  constructor({ start }: Node, what: string, instead: string) {
-    super(`has ${what}, which the tests can't run. ${instead}.`);
-    this.pos = start;
-  }
+  /** Notes TypeScript that an attempt can't use, and erases it, so that the rest of the file can be checked, too. */
+  refuse(span: Pick<Node, 'start' | 'end'>, what: string, instead: string): void;
 }
 
 /**
@@ -29,10 +21,16 @@ export class Unsupported extends Error {
  * behaves like TypeScript's output for ES2023. Compilers move the code around it, but probes and stacks need its places.
  *
  * @param parent the node around it, or around its `export`
- * @throws Unsupported
  */
 export function translate(node: Node, parent: Node, edits: Edits): void {
-  if (node.accessor === true) throw new Unsupported(node, 'an accessor field', "Delete 'accessor'");
+  if (node.accessor === true) {
+    const start = edits.find('accessor', node.start);
+    edits.refuse(
+      { start, end: start + 'accessor'.length },
+      'an accessor field',
+      "Delete 'accessor'",
+    );
+  }
   switch (node.type) {
     case 'TSEnumDeclaration':
       return translateEnum(node, parent, edits);
@@ -43,16 +41,16 @@ export function translate(node: Node, parent: Node, edits: Edits): void {
     case 'TSImportEqualsDeclaration':
       return translateAlias(node, edits);
     case 'TSExportAssignment':
-      throw new Unsupported(node, "'export ='", "Put 'export' before each declaration");
+      return edits.refuse(node, "'export ='", "Put 'export' before each declaration");
     case 'Decorator':
-      throw new Unsupported(node, 'a decorator', 'Call a function instead');
+      return edits.refuse(node, 'a decorator', 'Call a function instead');
   }
 }
 
 /** `import Ballot = Paxos.Ballot` becomes a constant. */
 function translateAlias(node: Node, edits: Edits): void {
   if ((node.moduleReference as Node).type === 'TSExternalModuleReference')
-    throw new Unsupported(node, "'import … = require'", "Use 'import … from'");
+    return edits.refuse(node, "'import … = require'", "Use 'import … from'");
   const at = edits.find('import', node.start);
   edits.erase(at, at + 'import'.length);
   edits.insert(at + 'import'.length, 'const');

@@ -1,10 +1,10 @@
 // Lists the built-ins that an attempt gets on every host: those of Node 26, as far as a handler can use them.
-// withheld.ts hides what a host has beyond these.
+// withheld.ts hides what a host has beyond these, and lacking.ts finds those that a host lacks.
 
 /** Where Buffer is missing, we supply it. The simulator refuses clocks, timers and `fetch`, with advice. */
 export const GLOBALS: ReadonlySet<string> = new Set(
   `undefined NaN Infinity Object Array Map Set WeakMap WeakSet WeakRef FinalizationRegistry Iterator String
-  Number Boolean BigInt Symbol RegExp Date Temporal Promise Proxy Reflect JSON Math Intl Atomics WebAssembly
+  Number Boolean BigInt Symbol RegExp Date Temporal Proxy Reflect JSON Math Intl Atomics WebAssembly
   Error AggregateError EvalError RangeError ReferenceError SuppressedError SyntaxError TypeError URIError
   DOMException QuotaExceededError DisposableStack
   ArrayBuffer DataView Buffer Int8Array Int16Array Int32Array Uint8Array Uint8ClampedArray Uint16Array

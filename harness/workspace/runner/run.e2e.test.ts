@@ -98,7 +98,8 @@ test('a regular expression that would go back for years is done at once', async 
 });
 
 test('a rejected promise is told once, with its line', async () => {
-  const rejects = "void Promise.reject(new Error('lost'));";
+  // An attempt can't name `Promise`, but a built-in may give it one.
+  const rejects = "void new Blob([]).text().constructor.reject(new Error('lost'));";
   const from = editSolution('rejects', TICK, `${rejects} ${TICK}`);
   const [result] = (await run([clock], { from })) as [ExerciseResult];
   expect(result.troubles).toEqual([

@@ -40,7 +40,11 @@ test.each(['.', 'exercises'])('tsc -p %s accepts what runs in an attempt', (proj
 });
 
 test('so does npm test', async () => {
-  expect(await typeErrorIn(attempt)).toMatchObject({ line: WITHHELD, more: 0 });
+  expect(await typeErrorIn(attempt)).toMatchObject({
+    line: WITHHELD,
+    more: 0,
+    sentence: expect.stringMatching(/'Math'. It isn't part of the JavaScript of Node 26/),
+  });
 });
 
 test.each(['harness', 'harness/web'])('tsc -p %s accepts none of it', (project) => {

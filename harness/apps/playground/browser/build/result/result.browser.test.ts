@@ -39,6 +39,10 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
       await tab.fails(sentence);
       await tab.button(`Go to line ${line}`).waitFor();
     }
+    await tab.replaceCode(withStep1('process.pid; }\nasync function wait() {} {'));
+    await tab.fails(/can't run yet, for 2 reasons/);
+    await tab.locator('#more', 'It uses async (line 12)').waitFor();
+    await tab.locator('#more .pattern', 'receive(reply, from)').waitFor();
     await tab.replaceCode(
       withStep1(
         'new A(Votes.Two).a; }\nenum Votes { Two = 2 }\nclass A { constructor(readonly a: number) {} } {',
