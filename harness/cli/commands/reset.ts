@@ -13,7 +13,7 @@ import { numberOf } from '../../workspace/exercises/catalog.ts';
 import { refuseSolution } from '../asked-solution.ts';
 
 export const command = new Command()
-  .description('Puts the stub back as it came, and keeps a copy of your file.')
+  .description('Puts the stub back as it came, and keeps a copy of your answer.')
   .addArgument(exerciseArgument())
   .option('--blank', 'a blank class instead: the messages, but no steps')
   .addOption(

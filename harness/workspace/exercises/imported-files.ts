@@ -49,8 +49,17 @@ export function readOwnFiles(
 }
 
 /** The paths of the files that an exercise's file imports, by their names. None if it can't be read. */
-export function importedPaths(path: string): ReadonlyMap<string, string> {
-  return readOwnFiles(path, tryToGet(() => savedText(readFileSync(path))) ?? '').paths;
+export function importedPaths(path: string, mayImport?: boolean): ReadonlyMap<string, string> {
+  return readOwnFiles(path, tryToGet(() => savedText(readFileSync(path))) ?? '', mayImport).paths;
+}
+
+/** The files that an exercise's file imports, exactly as they're saved, by their names. */
+export function importedBytes(path: string): ReadonlyMap<string, Buffer> {
+  return new Map(
+    importedPaths(path)
+      .entries()
+      .map(([name, file]) => [name, readFileSync(file)]),
+  );
 }
 
 /** Whether a file has the name of its folder, as an exercise's file has. */

@@ -1,8 +1,20 @@
 // The backups in `.kata/attempts`. Whenever a command replaces a file that somebody has edited, the old file goes into
-// a new numbered folder there, from which `npm run restore` can bring it back.
-import { lstatSync, mkdirSync, readdirSync, renameSync, rmdirSync } from 'node:fs';
+// a new numbered folder there, with the files that it imports. From there, `npm run restore` can bring them back.
+import {
+  existsSync,
+  lstatSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  rmdirSync,
+} from 'node:fs';
 import { dirname, join, relative } from 'node:path';
-import { type Exercise, numberOf } from '../exercises/catalog.ts';
+import { gatherFiles } from '../../teaching/attempt/own-files.ts';
+import { savedText } from '../../teaching/attempt/saved-text.ts';
+import { pathBeside } from '../../teaching/attempt/split-attempt.ts';
+import { type Exercise, exercisesAndOutages, numberOf } from '../exercises/catalog.ts';
+import { importedPaths } from '../exercises/imported-files.ts';
 import {
   CARRIED,
   COPIES,
@@ -20,7 +32,7 @@ import { removeFile } from '../../base/platform/files.js';
 export interface KeptFile {
   /** The name of its folder, `002`. Later copies have higher numbers. */
   readonly number: string;
-  /** For an attempt `01-lamport-clock/lamport-clock.ts`, for any other file its path in the checkout. */
+  /** `01-lamport-clock/lamport-clock.ts` for an attempt's file, and for any other its path in the checkout. */
   readonly name: string;
   readonly path: string;
 }
@@ -31,14 +43,17 @@ export interface KeptAttempt extends KeptFile {
 }
 
 /**
- * Moves an attempt to a new folder in `.kata/attempts`. A copy could miss what an editor saves at that moment,
+ * Moves a file from an exercise's folder to `.kata/attempts`. A copy could miss what an editor saves at that moment,
  * but moving is a single step.
+ *
+ * @param beside a kept file of the same attempt. Without one, or if the name is taken there, it gets a new folder
  */
-export function keepAttempt(exercise: Exercise): void {
-  const path = join(newFolder(), exercise.id, exercise.file);
+export function keepFile(exercise: Exercise, name: string, beside?: KeptFile): void {
+  const near = beside && pathBeside(beside.path, name);
+  const path = near && !existsSync(near) ? near : join(newFolder(), exercise.id, name);
   try {
-    mkdirSync(dirname(path));
-    renameSync(exercise.stub, path);
+    mkdirSync(dirname(path), { recursive: true });
+    renameSync(pathBeside(exercise.stub, name), path);
   } catch (error) {
     discard({ path });
     throw error;
@@ -73,11 +88,46 @@ export function listKeptFiles(): readonly KeptFile[] {
 }
 
 /** The copies that are attempts at these exercises, the oldest first. */
-export function keptAttempts(exercises: readonly Exercise[]): readonly KeptAttempt[] {
-  return listKeptFiles().flatMap((copy) => {
+export function keptAttempts(
+  exercises: readonly Exercise[],
+  files = listKeptFiles(),
+): readonly KeptAttempt[] {
+  return files.flatMap((copy) => {
     const exercise = exercises.find(({ id, file }) => copy.name === `${id}/${file}`);
     return exercise === undefined ? [] : [{ ...copy, exercise }];
   });
+}
+
+/** The kept files that are neither one of these attempts, nor imported by one. */
+export function otherKeptFiles(
+  files: readonly KeptFile[],
+  attempts: readonly KeptAttempt[],
+): readonly KeptFile[] {
+  const parts = new Set(attempts.flatMap(({ path }) => [path, ...importedPaths(path).values()]));
+  return files.filter(({ path }) => !parts.has(path));
+}
+
+/**
+ * The files that a kept attempt imports. `update` only keeps the file that it changes, so the others are in the next
+ * copy that has them, or else still in the exercise's folder.
+ */
+export function importedByCopy({
+  exercise,
+  number,
+  path,
+}: KeptAttempt): ReadonlyMap<string, Buffer> {
+  const later = copyNumbers(ROOT).filter((each) => Number(each) >= Number(number));
+  const folders = [...later.map((it) => join(ATTEMPTS, it, exercise.id)), dirname(exercise.stub)];
+  const imported = new Map<string, Buffer>();
+  gatherFiles({ name: exercise.file, code: savedText(readFileSync(path)) }, (name) => {
+    const found = folders.map((folder) => join(folder, name)).find(isPlainFile);
+    return found && savedText(imported.getOrInsert(name, readFileSync(found)));
+  });
+  return imported;
+}
+
+function isPlainFile(path: string): boolean {
+  return lstatSync(path, { throwIfNoEntry: false })?.isFile() ?? false;
 }
 
 /** The command that puts a kept attempt back. */
@@ -86,17 +136,29 @@ export function bringsBack({ exercise, number }: KeptAttempt): string {
 }
 
 /** Lines that say where each copy is, and how to bring it back. */
-export function offerRestore(kept: readonly KeptAttempt[]): string {
-  if (kept.length === 0) return '';
+export function offerRestore(files: readonly KeptFile[]): string {
+  if (files.length === 0) return '';
+  const kept = keptAttempts(exercisesAndOutages(), files);
   const whose = kept.map(whoseCode);
-  const lines = kept.map((each, i) => {
+  const attempts = kept.map((each, i) => {
     const what =
       whose[i] === 'your code' ? 'To bring it back' : `That's ${whose[i]}. To bring it back`;
-    return `   ${relative(ROOT, each.path)}\n     ${what}: ${bringsBack(each)}\n`;
+    const paths = [each.path, ...importedPaths(each.path).values()];
+    return `${paths.map(pathLine).join('')}     ${what}: ${bringsBack(each)}\n`;
   });
+  const others = otherKeptFiles(files, kept).map(
+    ({ path }) => `${pathLine(path)}     ${IN_THE_WAY}\n`,
+  );
+  const lines = [...attempts, ...others];
   const yours = whose.every((each) => each === 'your code') ? ' of yours' : '';
-  return ` We kept ${kept.length === 1 ? 'a copy' : 'copies'}${yours}:\n${lines.join('')}`;
+  return ` We kept ${lines.length === 1 ? 'a copy' : 'copies'}${yours}:\n${lines.join('')}`;
 }
+
+function pathLine(path: string): string {
+  return `   ${relative(ROOT, path)}\n`;
+}
+
+const IN_THE_WAY = 'A new file has taken its name. To see it, open it in your editor.';
 
 /** Creates the next numbered folder. Commands that run at the same moment get different ones. */
 function newFolder(): string {

@@ -31,7 +31,7 @@ export async function recover(): Promise<void> {
  */
 async function clearUp(folder: string): Promise<void> {
   // Few commands get here, and the others shouldn't wait for these.
-  const { close, placeNewFile, planIn, sortOut } = await import('./replace-attempts.ts');
+  const { close, placeNewFiles, planIn, sortOut } = await import('./replace-attempts.ts');
   const { offerRestore } = await import('./kept-attempts.ts');
   const { forgetFailure } = await import('./last-failure.ts');
   const { forgetGreenSteps } = await import('./green-steps.ts');
@@ -39,7 +39,7 @@ async function clearUp(folder: string): Promise<void> {
   if (plan !== undefined) {
     const planned = exercisesAndOutages().filter(({ id }) => plan.ids.includes(id));
     for (const exercise of planned) {
-      if (!existsSync(exercise.stub)) placeNewFile(folder, exercise);
+      if (!existsSync(exercise.stub)) placeNewFiles(folder, plan, exercise);
       forgetFailure(exercise);
       forgetGreenSteps(exercise);
     }

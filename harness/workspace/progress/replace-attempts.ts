@@ -1,14 +1,33 @@
 // Replaces attendees' files for `reset`, `catch-up` and `restore`, without ever losing their work. The plan that it
 // writes first serves as a write-ahead log, from which recover.ts clears up if the command is killed.
-import { existsSync, linkSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import {
+  existsSync,
+  linkSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  writeFileSync,
+} from 'node:fs';
+import { basename, dirname, join } from 'node:path';
 import * as v from 'valibot';
 import { UserError } from '../../base/user-error.js';
 import { nextNumber } from '../../base/copies.js';
 import { type Exercise } from '../exercises/catalog.ts';
 import { blankOf } from '../exercises/blank.ts';
 import { stubInGit } from '../exercises/stub-in-git.ts';
-import { discard, keepAttempt, type KeptAttempt, keptAttempts } from './kept-attempts.ts';
+import { splitFiles } from '../../teaching/attempt/own-files.ts';
+import { savedText } from '../../teaching/attempt/saved-text.ts';
+import { pathBeside } from '../../teaching/attempt/split-attempt.ts';
+import { importedPaths } from '../exercises/imported-files.ts';
+import {
+  discard,
+  keepFile,
+  type KeptAttempt,
+  keptAttempts,
+  type KeptFile,
+  listKeptFiles,
+} from './kept-attempts.ts';
 import { forgetGreenSteps } from './green-steps.ts';
 import { forgetFailure } from './last-failure.ts';
 import { ROOT, STATE_DIR } from '../system/paths.js';
@@ -19,12 +38,20 @@ import { readonlyList, parseJson } from '../../teaching/attempt/parse-json.ts';
 /** New content for the file that an attendee edits. */
 export interface Replacement {
   readonly exercise: Exercise;
-  /** In a text, line endings don't count. Bytes are put in place exactly. */
+  /** In a text, line endings don't count. Bytes are put in place exactly. A joined text becomes its files. */
   readonly source: string | Buffer;
+  /** The files that it imports, by their names. */
+  readonly imported?: ReadonlyMap<string, Buffer>;
+}
+
+/** All files of a replacement by their names, with the exercise's own first. */
+interface NewAttempt {
+  readonly exercise: Exercise;
+  readonly files: ReadonlyMap<string, string | Buffer>;
 }
 
 export interface Replaced {
-  readonly kept: readonly KeptAttempt[];
+  readonly kept: readonly KeptFile[];
   readonly changed: readonly Exercise[];
 }
 
@@ -37,13 +64,16 @@ const ReplacementPlan = v.object({
   ids: readonlyList(v.string()),
   /** Copies with a lower number were there before. */
   firstCopy: v.number(),
+  /** By an exercise's id: the files that go into the copy besides its own. */
+  toKeep: v.optional(v.record(v.string(), readonlyList(v.string()))),
 });
 
 /**
  * Replaces attempts and keeps them. It can be killed at any moment, because of the order of its steps:
  *
  * 1. It writes the new files into `.kata/unfinished-<pid>`, and then its plan.
- * 2. It moves each attempt to `.kata/attempts`, and links the new file into its place. Neither can be half done.
+ * 2. It moves each attempt's files to `.kata/attempts`, and links the new ones into their place. Neither can be half
+ *    done for a file. The exercise's own file goes first and comes last, so it's missing while the others are mixed.
  * 3. `tell` says where the copies are.
  * 4. It removes the plan. Until then, the next command finds it: see recover.ts.
  *
@@ -54,16 +84,21 @@ export function replaceAttempts(
   command: string,
   tell: (replaced: Replaced) => void,
 ): void {
-  const toWrite = replacements.filter(({ exercise, source }) => !has(exercise.stub, source));
+  const toWrite = replacements
+    .map(splitReplacement)
+    .filter(({ exercise, files }) =>
+      files.entries().some(([name, source]) => !has(pathBeside(exercise.stub, name), source)),
+    );
   const changed = toWrite.map(({ exercise }) => exercise);
   const folder = join(STATE_DIR, `unfinished-${process.pid}`);
-  const plan = { command, ids: changed.map(({ id }) => id), firstCopy: nextNumber(ROOT) };
+  const toKeep = Object.fromEntries(toWrite.map((each) => [each.exercise.id, namesToKeep(each)]));
+  const plan = { command, ids: changed.map(({ id }) => id), firstCopy: nextNumber(ROOT), toKeep };
   try {
     if (toWrite.length > 0) prepare(folder, plan, toWrite);
     for (const exercise of changed) {
       do {
-        if (existsSync(exercise.stub)) keepAttempt(exercise);
-      } while (!placeNewFile(folder, exercise));
+        if (existsSync(exercise.stub)) keepFile(exercise, exercise.file);
+      } while (!placeNewFiles(folder, plan, exercise));
     }
   } catch (error) {
     for (const each of toWrite) undo(plan, each);
@@ -80,10 +115,31 @@ export function replaceAttempts(
   close(folder);
 }
 
-function prepare(folder: string, plan: ReplacementPlan, toWrite: readonly Replacement[]): void {
-  mkdirSync(folder, { recursive: true });
-  for (const { exercise, source } of toWrite)
-    writeFileSync(join(folder, exercise.id), source, { flush: true });
+function splitReplacement({ exercise, source, imported = new Map() }: Replacement): NewAttempt {
+  const parts = splitFiles(typeof source === 'string' ? source : savedText(source), exercise.file);
+  const files = parts.map(({ name, code }) => [name, parts.length > 1 ? code : source] as const);
+  return { exercise, files: new Map([...files, ...imported]) };
+}
+
+/** The files that the present attempt imports, and any other whose name the new one needs. */
+function namesToKeep({ exercise: { stub, file }, files }: NewAttempt): readonly string[] {
+  const imported = importedPaths(stub)
+    .values()
+    .map((path) => basename(path));
+  const inTheWay = files.keys().filter((it) => it !== file && existsSync(pathBeside(stub, it)));
+  return [...new Set([...imported, ...inTheWay])];
+}
+
+function prepare(folder: string, plan: ReplacementPlan, toWrite: readonly NewAttempt[]): void {
+  for (const { exercise, files } of toWrite)
+    for (const [name, source] of files) {
+      const isMain = name === exercise.file;
+      const path = isMain
+        ? join(folder, exercise.id)
+        : join(importedFolder(folder, exercise), name);
+      mkdirSync(dirname(path), { recursive: true });
+      writeFileSync(path, source, { flush: true });
+    }
   writeFileSync(join(folder, PLAN), JSON.stringify(plan), { flush: true });
 }
 
@@ -95,29 +151,56 @@ export function planIn(folder: string): ReplacementPlan | undefined {
   return tryToGet(() => parseJson(readFileSync(join(folder, PLAN), 'utf8'), ReplacementPlan).value);
 }
 
-/** Puts the new file in place. False if there's a file already: somebody may have saved it just now. */
-export function placeNewFile(folder: string, { id, stub }: Exercise): boolean {
-  mkdirSync(dirname(stub), { recursive: true });
+/**
+ * Completes an exercise whose own file is gone. It keeps the old attempt's other files, and puts the new ones in place,
+ * with the exercise's own file last. So as long as that is missing, this can be done again.
+ *
+ * @returns false if the exercise has its own file already: somebody may have saved it just now
+ */
+export function placeNewFiles(folder: string, plan: ReplacementPlan, exercise: Exercise): boolean {
+  const { id, stub } = exercise;
+  const kept = () => keptFor(plan, [exercise]);
+  for (const name of plan.toKeep?.[id] ?? []) {
+    const isKept = kept().some(({ path }) => existsSync(pathBeside(path, name)));
+    if (!isKept && existsSync(pathBeside(stub, name))) keepFile(exercise, name, kept().at(-1));
+  }
+  const imported = importedFolder(folder, exercise);
+  for (const name of existsSync(imported) ? readdirSync(imported) : []) {
+    const [from, to] = [join(imported, name), pathBeside(stub, name)];
+    while (!placeNewFile(from, to) && !has(to, readFileSync(from)))
+      keepFile(exercise, name, kept().at(-1));
+  }
+  return placeNewFile(join(folder, id), stub);
+}
+
+/** False if there's a file already. */
+function placeNewFile(from: string, to: string): boolean {
+  mkdirSync(dirname(to), { recursive: true });
   try {
     // Unlike renaming, this never replaces a file.
-    linkSync(join(folder, id), stub);
+    linkSync(from, to);
   } catch {
-    if (existsSync(stub)) return false;
+    if (existsSync(to)) return false;
     // USB sticks and some shared folders have no links.
-    renameSync(join(folder, id), stub);
+    renameSync(from, to);
   }
   return true;
 }
 
-/** Discards the new copies that are unchanged stubs, and returns the others. */
+/** Where a command's folder has the files that a new attempt imports. */
+function importedFolder(folder: string, { id }: Exercise): string {
+  return join(folder, `${id}.imported`);
+}
+
+/** Discards the new copies that are unchanged stubs, and returns the other files that were kept. */
 export function sortOut(
   plan: ReplacementPlan,
   exercises: readonly Exercise[],
-): readonly KeptAttempt[] {
+): readonly KeptFile[] {
   const all = keptFor(plan, exercises);
-  const stubs = all.filter(isStub);
+  const stubs = keptAttempts(exercises, all).filter(isStub);
   for (const each of stubs) discard(each);
-  return all.filter((each) => !stubs.includes(each));
+  return all.filter(({ path }) => !stubs.some((stub) => stub.path === path));
 }
 
 /** Removes a command's folder. The plan goes first, because it mustn't outlive the files that it needs. */
@@ -127,19 +210,30 @@ export function close(folder: string): void {
   remove(folder);
 }
 
-function undo(plan: ReplacementPlan, { exercise, source }: Replacement): void {
-  const newest = keptFor(plan, [exercise]).at(-1);
-  const wasSavedSince = existsSync(exercise.stub) && !has(exercise.stub, source);
-  if (newest === undefined || wasSavedSince) return;
-  renameSync(newest.path, exercise.stub);
-  discard(newest);
+/** Puts the kept files back, and removes the new ones. A file that has been saved since stays. */
+function undo(plan: ReplacementPlan, { exercise, files }: NewAttempt): void {
+  const kept = keptFor(plan, [exercise]);
+  const wasThere = [exercise.file, ...(plan.toKeep?.[exercise.id] ?? [])];
+  for (const name of new Set([...wasThere, ...files.keys()].toReversed())) {
+    const path = pathBeside(exercise.stub, name);
+    const newest = kept.findLast((each) => basename(each.path) === name);
+    const isNew = files.has(name) && has(path, files.get(name)!);
+    if (newest !== undefined && (isNew || !existsSync(path))) {
+      renameSync(newest.path, path);
+      discard(newest);
+    } else if (isNew && !wasThere.includes(name)) removeFile(path);
+  }
 }
 
+/** The files that a command has moved out of these exercises' folders. */
 function keptFor(
   { firstCopy }: ReplacementPlan,
   exercises: readonly Exercise[],
-): readonly KeptAttempt[] {
-  return keptAttempts(exercises).filter(({ number }) => Number(number) >= firstCopy);
+): readonly KeptFile[] {
+  return listKeptFiles().filter(
+    ({ number, name }) =>
+      Number(number) >= firstCopy && exercises.some(({ id }) => name.startsWith(`${id}/`)),
+  );
 }
 
 /** Whether a copy is the unchanged stub or blank class. False if git doesn't know the stub. */

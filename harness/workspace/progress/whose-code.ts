@@ -3,6 +3,8 @@ import { readFileSync } from 'node:fs';
 import * as v from 'valibot';
 import { writtenSteps } from '../../teaching/attempt/steps.ts';
 import { withoutMarks } from '../../teaching/attempt/stub-marks.ts';
+import { joinFiles } from '../../teaching/attempt/own-files.ts';
+import { readOwnFiles } from '../exercises/imported-files.ts';
 import { blankOf } from '../exercises/blank.ts';
 import { type Exercise } from '../exercises/catalog.ts';
 import { solutionOf } from '../exercises/solution.ts';
@@ -34,7 +36,7 @@ export function whoseCode({
   if (isOneOf(() => [solutionOf(exercise)])) return 'our solution';
   if (isOneOf(() => [stubInGit(exercise, '')])) return 'the stub';
   if (isOneOf(() => earlierSolutions(exercise))) return 'our solution';
-  const isTaken = tryToGet(() => taken().includes(digestOf(readFileSync(path, 'utf8'))));
+  const isTaken = tryToGet(() => taken().includes(digestOf(path)));
   return isTaken ? 'code from elsewhere' : 'your code';
 }
 
@@ -49,16 +51,17 @@ export function isStubOrBlank(exercise: Exercise, code: string): boolean {
 }
 
 /** Remembers code that `restore --from` puts in place, so that a later copy of it isn't taken for the user's own work. */
-export function rememberTaken(code: string): void {
-  remember(TAKEN, JSON.stringify([...new Set([...taken(), digestOf(code)])]));
+export function rememberTaken(path: string): void {
+  remember(TAKEN, JSON.stringify([...new Set([...taken(), digestOf(path)])]));
 }
 
 function taken(): readonly string[] {
   return rememberedJson(TAKEN, v.array(v.string())) ?? [];
 }
 
-function digestOf(code: string): string {
-  return hash('sha256', unix(code));
+/** The digest of an exercise's file and of those that it imports. */
+function digestOf(path: string): string {
+  return hash('sha256', joinFiles(readOwnFiles(path, unix(readFileSync(path, 'utf8'))).files));
 }
 
 /** An update may have changed the solution since `catch-up` put it in place. */

@@ -5,13 +5,14 @@ import { savedText } from '../../teaching/attempt/saved-text.ts';
 import { writtenSteps } from '../../teaching/attempt/steps.ts';
 import { blankOf } from '../exercises/blank.ts';
 import { type Exercise, exercisesAndOutages } from '../exercises/catalog.ts';
+import { importedPaths } from '../exercises/imported-files.ts';
 import { testFilesBeside } from '../exercises/own-test-files.ts';
 import { ROOT } from '../system/paths.js';
 import { tryToGet } from '../system/try-to-get.ts';
 
 /**
  * The exercises and outages that have a written step, a test of somebody's own, or a change since the last commit.
- * The one whose file was saved last comes first.
+ * The one whose answer was saved last comes first.
  */
 export function exercisesWorkedOn(): readonly Exercise[] {
   const diff = () => git(ROOT, ['diff', '--name-only', '--relative', '-z', 'HEAD', 'exercises']);
@@ -34,5 +35,6 @@ function hasWrittenStep(exercise: Exercise): boolean {
 }
 
 function savedAt({ stub }: Exercise): number {
-  return statSync(stub, { throwIfNoEntry: false })?.mtimeMs ?? 0;
+  const files = [stub, ...importedPaths(stub).values()];
+  return Math.max(...files.map((it) => statSync(it, { throwIfNoEntry: false })?.mtimeMs ?? 0));
 }

@@ -11,6 +11,7 @@ import {
 } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { afterAll, afterEach, describe, expect, test } from 'vitest';
+import { joinFiles } from '../../../teaching/attempt/own-files.ts';
 import { save } from '../../../workspace/system/save.ts';
 import { makeTemporaryFolder } from '../../../workspace/system/temporary-folder.ts';
 import { outsideOfVitest } from '../command.ts';
@@ -20,6 +21,18 @@ const stub = 'exercises/01-lamport-clock/lamport-clock.ts';
 const solution = 'solutions/01-lamport-clock/lamport-clock.ts';
 const firstCopy = '.kata/attempts/001/01-lamport-clock/lamport-clock.ts';
 const mine = '// half an idea, written at 11:58\r\n';
+
+type Files = Readonly<Record<string, string>>;
+const MY_FILES: Files = {
+  'lamport-clock.ts': "import './both.ts'; // mine",
+  'both.ts': "import './deep.ts'; // mine\r\n",
+  'deep.ts': '// only mine has this',
+};
+const OLDER_FILES: Files = {
+  'lamport-clock.ts': "import './both.ts'; // older",
+  'both.ts': "import './new.ts'; // older",
+  'new.ts': '// only the older one has this',
+};
 
 const checkout = copyCheckout({ git: true });
 const { write } = checkout;
@@ -35,6 +48,7 @@ afterEach(() => {
     renameSync(`${path} aside`, path);
   }
   git('reset', '-q', '--hard', 'as-it-came');
+  git('clean', '-qf', 'exercises');
   const memory = join(checkout.root, '.kata');
   for (const name of readdirSync(memory))
     if (name !== 'compiled') rmSync(join(memory, name), { recursive: true });
@@ -295,13 +309,7 @@ describe('a command that is killed', () => {
     const wholeFirst = [first, first.replace('exercises', 'solutions')].map((path) =>
       checkout.read(path),
     );
-    const { stdout, stderr } = spawnSync(
-      process.execPath,
-      ['harness/dev/e2e/attendee/every-kill.ts', `${first},${stub}`, ...args],
-      { cwd: checkout.root, encoding: 'utf8', env: outsideOfVitest(), maxBuffer: Infinity },
-    );
-    expect(stderr).toBe('');
-    const ends = JSON.parse(stdout) as { files: Record<string, string>; said: string }[];
+    const ends = killAtEveryStep([first, stub], args);
     expect(new Set(ends.map(({ files }) => files[stub]))).toEqual(new Set([mine, replacement]));
     for (const { files, said } of ends) {
       expect(wholeFirst).toContain(files[first]);
@@ -313,7 +321,115 @@ describe('a command that is killed', () => {
       expect(files[`.kata/attempts/${number}/01-lamport-clock/lamport-clock.ts`], said).toBe(mine);
     }
   });
+
+  test.for([
+    { args: ['reset', '01'], replacement: { 'lamport-clock.ts': pristine } },
+    { args: ['restore', '01'], replacement: OLDER_FILES },
+  ])(
+    'leaves one whole answer of several files, and a whole copy: $args',
+    ({ args, replacement }) => {
+      writeFiles(dirname(stub), MY_FILES);
+      writeFiles(dirname(firstCopy), OLDER_FILES);
+      const names = Object.keys({ ...MY_FILES, ...OLDER_FILES });
+      const ends = killAtEveryStep(
+        names.map((name) => `${dirname(stub)}/${name}`),
+        args,
+      );
+      const inFolder = (files: Files, folder: string) =>
+        Object.fromEntries(names.map((name) => [name, files[`${folder}/${name}`]]));
+      expect(new Set(ends.map(({ files }) => files[stub])).size).toBe(2);
+      for (const { files, said } of ends) {
+        const isMine = files[stub] === MY_FILES['lamport-clock.ts'];
+        expect(inFolder(files, dirname(stub))).toEqual(isMine ? MY_FILES : replacement);
+        expect(inFolder(files, dirname(firstCopy))).toEqual(OLDER_FILES);
+        if (isMine) continue;
+        const [, number] = /npm run restore 01 (?!001)(\d+)/.exec(said) ?? [];
+        expect(inFolder(files, `.kata/attempts/${number}/01-lamport-clock`), said).toEqual(
+          MY_FILES,
+        );
+      }
+    },
+  );
 });
+
+/** The states in which these files and `.kata` can end, and what was printed until then. */
+function killAtEveryStep(watched: readonly string[], args: readonly string[]) {
+  const { stdout, stderr } = spawnSync(
+    process.execPath,
+    ['harness/dev/e2e/attendee/every-kill.ts', watched.join(), ...args],
+    { cwd: checkout.root, encoding: 'utf8', env: outsideOfVitest(), maxBuffer: Infinity },
+  );
+  expect(stderr).toBe('');
+  return JSON.parse(stdout) as { files: Files; said: string }[];
+}
+
+describe('an answer in several files', () => {
+  const folder = dirname(stub);
+  /** The files in the exercise's folder that either answer has. */
+  const present = () =>
+    Object.fromEntries(
+      Object.keys({ ...MY_FILES, ...OLDER_FILES })
+        .filter((name) => existsSync(join(checkout.root, folder, name)))
+        .map((name) => [name, checkout.read(folder, name)]),
+    );
+
+  test('goes into one copy, and comes back from it', async () => {
+    writeFiles(folder, { ...MY_FILES, 'new.ts': '// nothing imports this' });
+    const { said } = await checkout.told('reset', '01');
+    expect(said).toMatch(/a copy of yours: \S+lamport-clock.ts \S+both.ts \S+deep.ts To bring/);
+    expect(present()).toEqual({
+      'lamport-clock.ts': pristine,
+      'new.ts': '// nothing imports this',
+    });
+    expect((await checkout.told('restore')).said).not.toContain('both.ts');
+    await bringBack(said.replace(/ Next.*/, ''));
+    expect(present()).toMatchObject(MY_FILES);
+  });
+
+  test('replaces no file of the same name without a copy', async () => {
+    write(`${folder}/new.ts`, mine);
+    writeFiles(dirname(firstCopy), OLDER_FILES);
+    const { said } = await checkout.told('restore', '01');
+    expect(present()).toEqual(OLDER_FILES);
+    expect(said).toMatch(/002.01-lamport-clock.new.ts A new file has taken its name/);
+    expect(checkout.read('.kata/attempts/002/01-lamport-clock/new.ts')).toBe(mine);
+  });
+
+  test("finds the files that an update's copy lacks", async () => {
+    write(firstCopy, "import './both.ts'; // before the update");
+    writeFiles(folder, MY_FILES);
+    await checkout.told('reset', '01');
+    await checkout.told('restore', '01', '001');
+    expect(present()).toEqual({ ...MY_FILES, 'lamport-clock.ts': checkout.read(firstCopy) });
+  });
+
+  test('is as it was if a new file cannot be put in place', () => {
+    writeFiles(folder, MY_FILES);
+    writeFiles(dirname(firstCopy), OLDER_FILES);
+    const fails = `fs.linkSync = fs.renameSync = (from, to) => {
+      if (from.includes('unfinished') && to.endsWith('lamport-clock.ts')) throw new Error('EIO');
+      renameSync(from, to);
+    }`;
+    expect(interrupted(['restore', '01'], fails).said).toContain('everything is as it was');
+    expect(present()).toEqual(MY_FILES);
+  });
+
+  test.for(['a folder', 'a joined text'])('is taken from %s as its files', async (form) => {
+    const from = makeTemporaryFolder();
+    const older = Object.entries(OLDER_FILES).map(([name, code]) => ({ name, code }));
+    const files = form === 'a folder' ? older : [{ ...older[0]!, code: joinFiles(older) }];
+    for (const { name, code } of files) save(join(from, name), code);
+    writeFiles(folder, MY_FILES);
+    await checkout.told('restore', '01', '--from', from);
+    expect(present()).toEqual(OLDER_FILES);
+    expect((await checkout.told('restore', '01')).said).toContain("That's code from elsewhere");
+    expect(present()).toEqual(MY_FILES);
+  });
+});
+
+function writeFiles(folder: string, files: Files): void {
+  for (const [name, code] of Object.entries(files)) write(`${folder}/${name}`, code);
+}
 
 /** Types the command that was printed. */
 function bringBack(said: string) {
