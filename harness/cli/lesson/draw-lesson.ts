@@ -4,6 +4,8 @@ import type { WindowSize } from '../../engine/counterexample/window-size.ts';
 import { plural } from '../../engine/text/plural.ts';
 import { layOutBlocks, wrapWords } from '../../workspace/terminal/markdown.ts';
 import { paint } from '../../workspace/terminal/paint.ts';
+import { placeOfLine } from '../../teaching/attempt/own-files.ts';
+import { pathBeside } from '../../teaching/attempt/split-attempt.ts';
 import { findDeclaration, locatePlace } from '../screen/location.ts';
 import { doneSentence, failureSentence, goalSentence } from './goal.ts';
 import type { Lesson } from './lesson.ts';
@@ -67,8 +69,8 @@ export function goalLines({ page, progress }: Lesson, columns: number): readonly
 /** The title, and the place in the file at which to write. */
 function titleLines(lesson: Lesson, size: WindowSize): readonly string[] {
   const { page, exercise } = lesson;
-  const line = findLine(lesson);
-  const where = `at ${exercise.stub}${line ? `:${line}` : ''}`;
+  const { name, line } = placeOfLine(lesson.progress.code, exercise.file, findLine(lesson) ?? 0);
+  const where = `at ${pathBeside(exercise.stub, name)}${line ? `:${line}` : ''}`;
   const [place = ''] =
     page.kind === 'problem' || page.kind === 'why' ? [] : locatePlace([where], size);
   const title = paint().bold(page.title);

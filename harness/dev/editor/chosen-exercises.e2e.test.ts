@@ -64,4 +64,14 @@ test('watch mode begins with the current exercise, and follows a save in another
   expect(await nextRun()).toMatch(/majority-quorum\.test\.ts[^]*Test Files +1 failed \(1\)/);
   kata.writeForTest(`${CLOCK}/lamport-clock.ts`, solution);
   expect(await nextRun()).toMatch(/✓ .*lamport-clock\.test\.ts/);
+
+  // The same goes for a file that the answer imports, whose errors have their own place.
+  const helper = (line: string) => `export function check(): void {\n  ${line}\n}\n`;
+  kata.write(`${CLOCK}/helper.ts`, helper('return;'));
+  await nextRun();
+  const importing = solution.replace(/^ +tick\(.*\{$/m, '$& check();');
+  kata.write(`${CLOCK}/lamport-clock.ts`, `import { check } from './helper.ts';\n${importing}`);
+  expect(await nextRun()).toMatch(/✓ .*lamport-clock\.test\.ts/);
+  kata.write(`${CLOCK}/helper.ts`, helper("throw new Error('from the helper');"));
+  expect(await nextRun()).toMatch(/from the helper[^]*helper\.ts:2/);
 });

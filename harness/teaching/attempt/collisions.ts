@@ -2,6 +2,7 @@
 // `send`. JavaScript silently overrides the other member, and the failure that follows looks unrelated. This works on
 // the words of scanner.ts, without a parser.
 import { type DeclarationWords, split } from './outline.ts';
+import { placeOfLine } from './own-files.ts';
 import { wordsIn } from './scanner.ts';
 import { isTooOdd } from './steps.ts';
 
@@ -26,8 +27,11 @@ export function collisionsIn(code: string): readonly string[] {
     const advice = adviceFor(
       member,
       members.filter(({ owner }) => classes.has(owner)),
+      code,
     );
-    if (advice !== undefined) sentences.push(`Line ${member.line}: ${advice}`);
+    if (advice === undefined) continue;
+    const { name, line } = placeOfLine(code, '', member.line);
+    sentences.push(`Line ${line}${name && ` of ${name}`}: ${advice}`);
     if (sentences.length === MAX_TOLD) break;
   }
   return sentences;
@@ -51,12 +55,12 @@ interface Member {
 /**
  * The advice for one member, if it collides. `family` has the members of its class and of its base classes in the file.
  */
-function adviceFor(member: Member, family: readonly Member[]): string | undefined {
+function adviceFor(member: Member, family: readonly Member[], code: string): string | undefined {
   const { owner, name, kind, modifiers, rest } = member;
   const namesakes = family.filter((it) => it.name === name && it !== member);
   const twin = namesakes.find((it) => it.owner === owner && it.line < member.line);
   if (twin !== undefined && !modifiers.some((it) => it === 'get' || it === 'set'))
-    return `${owner} has '${name}' in line ${twin.line}, too, and only one of them counts. Rename the one that you added.`;
+    return `${owner} has '${name}' in line ${placeOfLine(code, '', twin.line).line}, too, and only one of them counts. Rename the one that you added.`;
   if (modifiers.includes('override') || rest.includes(`super . ${name} `)) return undefined;
 
   const rename = `Rename your ${kind}`;

@@ -16,6 +16,7 @@ import { hasDownloadName } from '../../teaching/attempt/download.ts';
 import { type Exercise, exercises, hasSolutions, locatePath, numberOf } from './catalog.ts';
 import { copyAttempts } from './copied-attempts.ts';
 import { downloadedAttempts, isJsonDownload } from './downloaded-attempts.ts';
+import { importedPaths } from './imported-files.ts';
 import { needSolutions } from './solution.ts';
 import { formatPath, fromFlag, workingDirectory, typedPath } from './typed-path.ts';
 
@@ -141,15 +142,20 @@ function visibleNamesIn(folder: string): readonly string[] {
   return readdirSync(folder).filter((name) => !name.startsWith('.'));
 }
 
+/** One of an answer's files. The exercise's own comes right before those that it imports. */
 type LooseAttempt = readonly [Exercise, path: string];
 
-/** @throws UserError unless the folder has nothing but exercises' files, since anything else may be another person's */
+/** @throws UserError unless the folder has nothing but answers' files, since anything else may be another person's */
 function looseAttemptsIn(folder: string): readonly LooseAttempt[] {
   const names = visibleNamesIn(folder);
   const sent = exercises().filter(({ file }) => names.includes(file));
   if (sent[0] === undefined)
     throw new UserError(`${folder} doesn't have any exercises in it.`, nextCommand());
-  if (sent.length === names.length) return sent.map((each) => [each, join(folder, each.file)]);
+  const files = sent.flatMap((each) => {
+    const path = join(folder, each.file);
+    return [path, ...importedPaths(path, true).values()].map((it) => [each, it] as const);
+  });
+  if (new Set(files.map(([, path]) => path)).size === names.length) return files;
   throw new UserError(
     `${folder} has other files too, so name the one that you mean.`,
     `npm test -- --from ${formatPath(join(folder, sent[0].file))}`,
@@ -157,9 +163,10 @@ function looseAttemptsIn(folder: string): readonly LooseAttempt[] {
 }
 
 function folderFor(source: string, attempts: readonly LooseAttempt[]): string {
-  const copies = attempts.map(([{ id, file }, original]) => {
+  const copies = attempts.map(([{ id, file }, original], nth) => {
     const content = reading(original, () => readFileSync(original));
-    return { path: join(id, file), content, original };
+    const isImported = attempts[nth - 1]?.[0].id === id;
+    return { path: join(id, isImported ? basename(original) : file), content, original };
   });
   return copyAttempts(source, copies);
 }
