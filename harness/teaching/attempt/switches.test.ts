@@ -1,6 +1,8 @@
 import { expect, test } from 'vitest';
+import { nameOfLine } from '../quiz/quiz.ts';
 import { Switches } from '../quiz/switches.ts';
 import { withoutTypes } from './load.ts';
+import { joinFiles } from './own-files.ts';
 import { withSwitches } from './switches.ts';
 
 const CODE = `interface Vote { term: number }
@@ -12,7 +14,8 @@ function count(vote: Vote, term: number, seen: number[]): number {
 }`;
 
 function switched(code: string, stub = '') {
-  const result = withSwitches(code, withoutTypes({ code, path: 'votes.ts' }), stub);
+  const attempt = { code, path: 'votes.ts' };
+  const result = withSwitches({ ...attempt, js: withoutTypes(attempt) }, stub);
   const switches = new Switches();
   // oxlint-disable-next-line no-new-func
   const count = new Function('$ran', `${result.js}; return count`)(switches);
@@ -80,6 +83,22 @@ test('a given function is neither listed nor asked about, however it has been la
   const { listing, changes } = switched(code, stub);
   expect(listing.map(({ line }) => line)).toEqual([4]);
   expect(changes.filter(({ isOwn }) => isOwn)).toEqual([]);
+});
+
+test('the lines of all files are listed and changed, each with its own number', () => {
+  const code = joinFiles([
+    { name: '', code: "import type { A } from './types.ts';\nexport * from './a.ts';\nready();" },
+    { name: 'types.ts', code: 'export type A = 1;' },
+    { name: 'a.ts', code: 'export function given() {}\nexport function f() {\n  g();\n}' },
+  ]);
+  const attempt = { code, path: 'votes.ts' };
+  const { js, listing, changes } = withSwitches(
+    { ...attempt, js: withoutTypes(attempt) },
+    'function given() {}',
+  );
+  expect(listing.map(nameOfLine)).toEqual(['3 of votes.ts', '2 of a.ts', '3 of a.ts', '4 of a.ts']);
+  expect(changes.map(nameOfLine)).toEqual(['3 of a.ts']);
+  expect(js).toContain('if(!$ran.isOn(0)){g();}');
 });
 
 test("a sheet only needs the cluster if the code asks who's in it", () => {

@@ -3,8 +3,10 @@
 import MagicString from 'magic-string';
 import type { LineChange, ListedLine } from '../quiz/quiz.ts';
 import { alignedWith, PADDING } from './erase-types.ts';
+import { joinFiles } from './own-files.ts';
 import { JavaScriptParser } from './parser.ts';
-import { childrenOf, type Node, visit } from './syntax.ts';
+import { type AttemptFile, type AttemptText, splitAttempt } from './split-attempt.ts';
+import { childrenOf, isFromOwnFile, type Node, visit } from './syntax.ts';
 
 export interface SwitchedCode {
   /** It asks `$ran`, which is an object of the class `Switches`, about each change by its place in `changes`. */
@@ -20,10 +22,36 @@ type Span = Pick<Node, 'start' | 'end'>;
 type Parts = Node & Record<'test' | 'left' | 'right', Node> & { readonly operator?: string };
 
 /**
- * @param js the code with blanks in place of its types
+ * @param attempt its `js` has blanks in place of the types
  * @param stub its lines aren't the student's own
  */
-export function withSwitches(code: string, js: string, stub: string): SwitchedCode {
+export function withSwitches(
+  attempt: AttemptText & { readonly js: string },
+  stub: string,
+): SwitchedCode {
+  const changes: LineChange[] = [];
+  const files = splitAttempt(attempt).map((file) => ({
+    name: file.name,
+    ...switchFile(file, stub, changes),
+  }));
+  return {
+    js: joinFiles(files.map(({ name, js }) => ({ name, code: js }))),
+    changes,
+    listing: files.flatMap(({ listing }) => listing),
+    readsCluster: files.some(({ readsCluster }) => readsCluster),
+  };
+}
+
+/** Adds a file's changes to `changes`, so that their numbers go on from file to file. */
+function switchFile(
+  { name: fileName, code, js = '', all }: AttemptFile,
+  stub: string,
+  changes: LineChange[],
+): Omit<SwitchedCode, 'changes'> {
+  // A file that's only imported for its types never runs.
+  if (js === '') return { js, listing: [], readsCluster: false };
+  const isOneOfSeveral = all.length > 1;
+  const inFile = isOneOfSeveral ? { file: fileName } : {};
   const typed = alignedWith(js, code);
   const comments: Span[] = [];
   const onComment = comments as never;
@@ -31,12 +59,13 @@ export function withSwitches(code: string, js: string, stub: string): SwitchedCo
     { ecmaVersion: 'latest', sourceType: 'module', onComment },
     js,
   ).parse() as Parts;
-  const listing = listingOf(typed, js, [...comments, ...findGivenParts(program, typed, stub)]);
+  const givenParts = findGivenParts(program, typed, stub, isOneOfSeveral);
+  const leftOut = [...comments, ...givenParts, ...childrenOf(program).filter(isFromOwnFile)];
+  const listing = listingOf(typed, js, leftOut).map((each) => ({ ...each, ...inFile }));
   const listed = new Set(listing.map(({ line }) => line));
   const text = new MagicString(js);
   const lines = code.split('\n');
   const given = new Set(stub.split('\n').map((line) => line.trim()));
-  const changes: LineChange[] = [];
   const lineAt = (offset: number) => js.slice(0, offset).split('\n').length;
   const isOneLine = ({ start, end }: Span) => lineAt(start) === lineAt(end);
   const source = ({ start, end }: Span) =>
@@ -45,7 +74,7 @@ export function withSwitches(code: string, js: string, stub: string): SwitchedCo
   const add = (node: Span, what: string, before: (nth: number) => string, after: string) => {
     const line = lineAt(node.start);
     const isOwn = listed.has(line) && !given.has(lines[line - 1]?.trim() ?? '');
-    const nth = changes.push({ line, what, isOwn }) - 1;
+    const nth = changes.push({ line, ...inFile, what, isOwn }) - 1;
     text.appendRight(node.start, before(nth)).prependLeft(node.end, after);
   };
 
@@ -93,11 +122,20 @@ export function withSwitches(code: string, js: string, stub: string): SwitchedCo
   visit(program, ({ name }) => {
     readsCluster ||= name === 'everyone' || name === 'peers' || name === 'broadcast';
   });
-  return { js: text.toString(), changes, listing, readsCluster };
+  return { js: text.toString(), listing, readsCluster };
 }
 
-/** The functions, methods and whole classes that are as in the stub, apart from their layout. An unwritten step isn't given. */
-function findGivenParts(program: Node, typed: string, stub: string): readonly Span[] {
+/**
+ * The functions, methods and whole classes that are as in the stub, apart from their layout. An unwritten step isn't given.
+ *
+ * @param mayAddExport whether a part may have gained the word `export`, so that another file can use it
+ */
+function findGivenParts(
+  program: Node,
+  typed: string,
+  stub: string,
+  mayAddExport: boolean,
+): readonly Span[] {
   const squeeze = (text: string) =>
     text
       .replaceAll(COMMENT, '')
@@ -105,9 +143,9 @@ function findGivenParts(program: Node, typed: string, stub: string): readonly Sp
       .replaceAll(/[\s;,'"]/g, '');
   const given = squeeze(stub);
   const findIn = (node: Node): readonly Span[] => {
-    const { type } = (node.declaration ?? node) as Node;
+    const { type, start } = (node.declaration ?? node) as Node;
     if (/^(FunctionDeclaration|ClassDeclaration|MethodDefinition)$/.test(type)) {
-      const text = squeeze(typed.slice(node.start, node.end));
+      const text = squeeze(typed.slice(mayAddExport ? start : node.start, node.end));
       if (given.includes(text) && !text.includes('todo(')) return [node];
     }
     return childrenOf(node).flatMap(findIn);

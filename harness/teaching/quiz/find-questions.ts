@@ -11,6 +11,7 @@ import { PlainValues } from './plain-values.ts';
 import {
   type AnsweredTable,
   type LineChange,
+  nameOfLine,
   type Quiz,
   type QuizHarms,
   type QuizQuestion,
@@ -56,7 +57,7 @@ export function findQuestions(subject: QuizSubject, draw: Draw): Omit<Quiz, 'lis
   const { changes } = subject;
   const untried = [...changes.keys()].filter((nth) => changes[nth]?.isOwn);
   const drafts: Draft[] = [];
-  const linesOf = ({ fitting }: Draft) => fitting.map((it) => changes[it]?.line);
+  const linesOf = ({ fitting }: Draft) => fitting.map((it) => nameOfLine(changes[it]!));
   const shareNoLine = (a: Draft, b: Draft) => !linesOf(a).some((line) => linesOf(b).includes(line));
   const goTogether = (a: Draft, b: Draft) => shareNoLine(a, b) && !giveEachOtherAway(a, b);
   let chosen: readonly Draft[] = [];
@@ -151,7 +152,7 @@ function questionAbout(subject: QuizSubject, change: number): Draft | undefined 
     0,
   );
   if (rows.length < MIN_ROWS || height > MAX_HEIGHT) return undefined;
-  const lines = new Set(fitting.map((it) => changes[it]?.line));
+  const lines = new Set(fitting.map((it) => nameOfLine(changes[it]!)));
   if (unchanged.isImpossible || lines.size > MAX_FITTING_LINES) return undefined;
   const { id: process, everyone: cluster } = tape.host;
   const printed = describeForPrint(tape, changed, unchanged, harm.guarantee.formatter?.says);

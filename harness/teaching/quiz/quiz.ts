@@ -1,17 +1,27 @@
 // What a paper quiz about one attempt consists of. Each question changes one line of the attempt, and shows a few rows
 // of what one process then does. find-questions.ts makes the questions, and apps/grade/quiz/ prints them.
 
-/** A small change of an attempt. */
-export interface LineChange {
+/** A line of an attempt, by its number in its own file. */
+export interface QuizLine {
   readonly line: number;
+  /** The file's name. An attempt in one file has none. */
+  readonly file?: string | undefined;
+}
+
+/** `12`, or `12 of tally.ts`. No two lines of an attempt have the same. */
+export function nameOfLine({ line, file }: QuizLine): string {
+  return file === undefined ? String(line) : `${line} of ${file}`;
+}
+
+/** A small change of an attempt. */
+export interface LineChange extends QuizLine {
   /** The rest of a sentence that begins with "The line". */
   readonly what: string;
   /** False if the stub has the same line. */
   readonly isOwn: boolean;
 }
 
-export interface ListedLine {
-  readonly line: number;
+export interface ListedLine extends QuizLine {
   readonly text: string;
 }
 

@@ -1,6 +1,11 @@
 // The lecturer's answer key to all sheets of a quiz.
 import { markText } from '../../../teaching/marking/mark.ts';
-import type { FittingChange, ListedLine, QuizQuestion } from '../../../teaching/quiz/quiz.ts';
+import {
+  type FittingChange,
+  type ListedLine,
+  nameOfLine,
+  type QuizQuestion,
+} from '../../../teaching/quiz/quiz.ts';
 import { type Html, html } from '../../../web/html.ts';
 import { type Exercise, headingOf } from '../../../workspace/exercises/catalog.ts';
 import { codePointsOf } from '../marks/scores.ts';
@@ -53,13 +58,15 @@ export function renderQuizKey({ name, grade, quiz, whyOurs }: Paper, handIn: str
 
 function answer({ unchanged, fitting }: QuizQuestion, listing: readonly ListedLine[]): Html {
   // A change of a given function may fit too, but that isn't on the sheet.
-  const changes = listing.flatMap(({ line, text }) =>
-    fitting.filter((each) => each.line === line).map((each) => ({ ...each, text })),
+  const changes = listing.flatMap((listed) =>
+    fitting
+      .filter((each) => nameOfLine(each) === nameOfLine(listed))
+      .map((each) => ({ ...each, text: listed.text })),
   );
-  const lines = changes.map(
-    ({ line, text, what }) =>
-      html`<p class="change">Line ${line}: <code>${text.trim()}</code> <i>It ${what}.</i></p>`,
-  );
+  const lines = changes.map(({ text, what, ...place }) => {
+    const line = nameOfLine(place);
+    return html`<p class="change">Line ${line}: <code>${text.trim()}</code> <i>It ${what}.</i></p>`;
+  });
   return html`<li>
     <p><b>The original does (${PART_POINTS.original} points):</b> ${unchanged}</p>
     <p>
@@ -77,7 +84,7 @@ function explanations(changes: readonly FittingChange[]): readonly Html[] {
   const stories = [...new Set(changes.map(storyOf))];
   return stories.map((story) => {
     const alike = changes.filter((each) => storyOf(each) === story);
-    const lines = [...new Set(alike.map(({ line }) => line))];
+    const lines = [...new Set(alike.map(nameOfLine))];
     const label = stories.length > 1 ? `With line ${lines.join(' or ')}: ` : '';
     const [example] = alike
       .flatMap(({ harm }) => harm ?? [])

@@ -22,12 +22,19 @@ export function sheetsPage(exercise: Exercise, sheets: readonly Html[]): string 
 /** One student's part of the page, which printed.ts has to find again. */
 export function renderQuizSheet(exercise: Exercise, { name, quiz, whyOurs }: Paper): Html {
   const code = whyOurs ? "the course's solution" : 'your original code';
-  const listing = quiz.listing.map(
-    ({ line, text }) =>
+  const hasFiles = quiz.listing.some(({ file }) => file !== undefined);
+  const listing = quiz.listing.flatMap(({ line, file, text }, nth) => {
+    const row = html`<tr>
+      <td><i>${line}</i>${text}</td>
+    </tr>`;
+    if (file === undefined || file === quiz.listing[nth - 1]?.file) return [row];
+    return [
       html`<tr>
-        <td><i>${line}</i>${text}</td>
+        <td><b>${file}</b></td>
       </tr>`,
-  );
+      row,
+    ];
+  });
   return html`<section class="front">
       <h1>${name} <span>${headingOf(exercise)}: ______ of ${QUIZ_POINTS} points</span></h1>
       <p>
@@ -38,7 +45,7 @@ export function renderQuizSheet(exercise: Exercise, { name, quiz, whyOurs }: Pap
         happen, but aren't shown, and a crash loses whatever wasn't flushed. Messages read as in the
         lesson's diagrams, and if those leave out a type or a field, it follows in parentheses.
       </p>
-      ${quiz.questions.map((each, nth) => question(each, nth, name))}
+      ${quiz.questions.map((each, nth) => question(each, nth, name, hasFiles))}
     </section>
     <table class="code">
       <thead>
@@ -58,6 +65,7 @@ function question(
   { process, cluster, rows }: Pick<QuizQuestion, 'process' | 'cluster' | 'rows'>,
   nth: number,
   name: string,
+  hasFiles: boolean,
 ): Html {
   return html`<article>
     <h2>
@@ -79,7 +87,7 @@ function question(
       )}
     </table>
     ${blank('original', 'What does the original code do in the last row?')}
-    ${blank('line', 'Which line was changed, and how? If several fit, name one.')}
+    ${blank('line', `Which line${hasFiles ? ' of which file' : ''} was changed, and how? If several fit, name one.`)}
     ${blank('harm', 'What can go wrong in the end, for a client or another server, and how does the change lead to it?')}
   </article>`;
 }
