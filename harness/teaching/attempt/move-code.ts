@@ -45,6 +45,13 @@ export function withAllUsed(
   return [...found];
 }
 
+/** Whether a statement only connects an attempt's files: it imports one of them, or it's a list of exports. */
+export function isLink({ name, tokens }: Declaration): boolean {
+  if (name === 'import') return tokens.at(-1)?.text.startsWith("'.") ?? false;
+  const words = tokens.slice(0, 3).map(({ text }) => text);
+  return /^export (?:type )?[{*]/.test(words.join(' '));
+}
+
 /** A file in which each declaration has the lines that belong to it. */
 export class CodeFile {
   readonly lines: readonly string[];

@@ -4,6 +4,7 @@ import { needBlank } from '../../workspace/exercises/blank.ts';
 import { findExercise } from '../../workspace/exercises/catalog.ts';
 import { solutionOf } from '../../workspace/exercises/solution.ts';
 import { storeOnALog } from '../../workspace/exercises/store-on-a-log.ts';
+import { joinFiles, splitFiles } from '../attempt/own-files.ts';
 import { findStepLabels } from '../attempt/step-labels.ts';
 import { applyMistake, type Edit } from '../mutation-testing/mistakes.ts';
 import { CARRIES, type Carry, carried } from './carry.ts';
@@ -99,6 +100,39 @@ describe('an election', () => {
     ['has lost its class Election', log.replaceAll(/\bElection\b/g, 'Votes'), 'no class Election'],
   ] as const)('is refused by a log that %s', ([, code, reason]) => {
     expect(() => carried(intoLog, election, code)).toThrow(reason);
+  });
+});
+
+describe('code in several files', () => {
+  /** The code with everything from `start` on in a file of its own. */
+  const cut = (code: string, start: string, imports: string) =>
+    joinFiles([
+      { name: '', code: `export * from './raft.ts';\n${code.slice(0, code.indexOf(start))}` },
+      { name: 'raft.ts', code: `${imports}\n\n${code.slice(code.indexOf(start))}` },
+    ]);
+  const ELECTION = 'export abstract class Election';
+  const importing = (names: string) => `import { ${names} } from './main.ts';`;
+
+  test('brings an election as one file does', () => {
+    const own = cut(election, 'export class RaftServer', importing('Server'));
+    expect(carried(intoLog, own, log)).toBe(carried(intoLog, election, log));
+  });
+
+  test("receives an election in the class's file, if that has the given names", () => {
+    const names = 'Server, electionTimeoutMs, type RequestVote, type RequestVoteReply, PATIENCE';
+    const receiver = cut(log, ELECTION, importing(names));
+    const own = edited(election, helper('const PATIENCE = 1;'), campaigning('void PATIENCE;'));
+    const [main, raft] = splitFiles(carried(intoLog, own, receiver), '');
+    expect(main).toEqual(splitFiles(receiver, '')[0]);
+    expect(raft?.code).toContain('const PATIENCEInElection = 1;');
+    expect(() => carried(intoLog, own, receiver.replace(' electionTimeoutMs,', ''))).toThrow(
+      'Your election uses electionTimeoutMs, but',
+    );
+  });
+
+  test('is refused if it renames what it imports', () => {
+    const own = cut(election, 'export class RaftServer', importing('Server as Base'));
+    expect(() => carried(intoLog, own, log)).toThrow('line 1 of raft.ts uses `as`');
   });
 });
 

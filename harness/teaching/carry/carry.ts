@@ -4,6 +4,7 @@
 import { outlineOf } from '../attempt/outline.ts';
 import { isAfter } from '../attempt/move-code.ts';
 import { withElection } from './election.ts';
+import { inOneFile, obstacleToOneFile } from './one-file.ts';
 import { Refusal } from './refusal.ts';
 import { underStore } from './store.ts';
 import { trialOf } from './trial.ts';
@@ -21,7 +22,7 @@ export interface Carry {
   readonly result: string;
   /** What somebody can do who has nothing to carry. */
   readonly otherwise: string;
-  /** Joins the finished attempt and the code that receives it. @throws Refusal */
+  /** Joins the finished attempt, as one file, and the code that receives it. @throws Refusal */
   readonly join: (attempt: string, receiver: string) => string;
   /** If the cargo has to work with given code: an attempt at the earlier exercise whose tests show whether it does. */
   readonly trialOf?: (attempt: string, stub: string) => string | undefined;
@@ -75,7 +76,12 @@ export function carried(carry: Carry, attempt: string, receiver: string): string
     throw new Refusal(`Your ${from} isn't finished. Finish it first, or ${carry.otherwise}.`, from);
   if (!outlineOf(other).isBalanced)
     throw new Refusal(`Your ${into} has a bracket too many or too few. Mend that first.`, into);
-  const code = carry.join(own, other);
+  const obstacle = obstacleToOneFile(own);
+  if (obstacle !== undefined)
+    throw new Refusal(
+      `Carrying makes one file of the files of your ${from}, but ${obstacle}. Give each thing one name of its own, export and import it by that name, and carry it again. Or ${carry.otherwise}.`,
+    );
+  const code = carry.join(inOneFile(own), other);
   if (!outlineOf(code).isBalanced)
     throw new Refusal(
       `Your code has several declarations on one line, so it can't be taken apart. Give each its own lines, in ${from} and in ${into}.`,

@@ -6,24 +6,33 @@ import {
   CodeFile,
   formatHeading,
   isHeading,
+  isLink,
   replaceTokens,
   withAllUsed,
 } from '../attempt/move-code.ts';
 import { codeOf, type Declaration, FILE, isField, ownerOf, ownNameOf } from '../attempt/outline.ts';
+import { joinFiles, splitFiles } from '../attempt/own-files.ts';
 import { withStepsOf } from '../attempt/step-labels.ts';
-import { withImportsOf } from './imports.ts';
+import { bindingsOf, importsIn, withImportsOf } from './imports.ts';
 import { Refusal } from './refusal.ts';
 
-/** The log with another election. It loses what only its former election used. @throws Refusal */
+/**
+ * The log with another election. It loses what only its former election used. Of a log in several files, only the one
+ * with the class `Election` changes.
+ *
+ * @throws Refusal
+ */
 export function withElection(election: string, log: string): string {
-  const before = new CodeFile(log);
-  if (before.named('Election.persist') === undefined)
+  const files = splitFiles(log, '').map((each) => ({ ...each, file: new CodeFile(each.code) }));
+  const home = files.find(({ file }) => file.named('Election.persist'));
+  if (home === undefined)
     throw new Refusal(
       'Your 11 has no class Election with the given persist. Put that back, or copy your steps by hand.',
       '11',
     );
-  const receiver = new CodeFile(before.without(formerElectionIn(before)));
-  const donor = new CodeFile(withFreeNames(withStepsOf('06', election), receiver));
+  const elsewhere = files.flatMap((each) => (each === home ? [] : each.file.declarations));
+  const receiver = new CodeFile(home.file.without(formerElectionIn(home.file, elsewhere)));
+  const donor = new CodeFile(withFreeNames(withStepsOf('06', election), receiver, elsewhere));
   const missing = CALLED_BY_LOG.find((step) => donor.named(`Election.${step}`) === undefined);
   if (missing !== undefined)
     throw new Refusal(
@@ -31,7 +40,32 @@ export function withElection(election: string, log: string): string {
       '11',
     );
   const moved = electionIn(donor).filter(({ name }) => receiver.named(name) === undefined);
-  return withImportsOf(donor, insert(donor, moved, receiver));
+  const unseen = findUnseenName(moved, receiver, elsewhere);
+  if (unseen !== undefined)
+    throw new Refusal(
+      `Your election uses ${unseen}, but the file of your 11 that has the class Election doesn't import that. Import it there, and carry your election again.`,
+    );
+  const code = withImportsOf(donor, insert(donor, moved, receiver));
+  return joinFiles(files.map((each) => (each === home ? { ...each, code } : each)));
+}
+
+/** A given name that the moved code uses, but that only another of the log's files knows. */
+function findUnseenName(
+  moved: readonly Declaration[],
+  log: CodeFile,
+  elsewhere: readonly Declaration[],
+): string | undefined {
+  const imported = namesFromOwnFiles(log);
+  const used = moved.flatMap(({ tokens }) => tokens.filter(({ scope }) => scope === FILE));
+  return used
+    .map(({ text }) => text)
+    .filter((text) => GIVEN.has(text) && !log.named(text) && !imported.includes(text))
+    .find((text) => elsewhere.some(({ name }) => name === text));
+}
+
+function namesFromOwnFiles(file: CodeFile): readonly string[] {
+  const bindings = importsIn(file).filter(isLink).flatMap(bindingsOf);
+  return bindings.map(({ name }) => name);
 }
 
 /** Whether an attempt at 11 has received an election, so that it's no stub even if none of its steps is written. */
@@ -46,9 +80,12 @@ function electionIn(file: CodeFile): readonly Declaration[] {
 }
 
 /** What only the election of a log uses. The attendee may also have used some of its fields or helpers in the log. */
-function formerElectionIn(log: CodeFile): readonly Declaration[] {
+function formerElectionIn(
+  log: CodeFile,
+  elsewhere: readonly Declaration[],
+): readonly Declaration[] {
   const election = electionIn(log).filter((each) => ownerOf(each) !== 'RaftServer');
-  const others = log.declarations.filter((each) => !election.includes(each));
+  const others = [...log.declarations, ...elsewhere].filter((each) => !election.includes(each));
   const needed = usedBy(others, log);
   return election.filter((each) => !needed.includes(each));
 }
@@ -75,16 +112,20 @@ function declares(declaration: Declaration, text: string): boolean {
 }
 
 /** The election with its class called `Election`, and with other names for those that mean something else in the log. */
-function withFreeNames(election: string, log: CodeFile): string {
+function withFreeNames(election: string, log: CodeFile, elsewhere: readonly Declaration[]): string {
   const donor = new CodeFile(
     replaceTokens(election, ({ text, scope }) =>
       text === 'RaftServer' && scope === FILE ? 'Election' : undefined,
     ),
   );
   const isInherited = (each: Declaration) => ownerOf(each) && isMemberOfProcess(ownNameOf(each));
+  const imported = namesFromOwnFiles(log);
+  const declared = [...log.declarations, ...elsewhere.filter(ownerOf)];
   const clashes = donor.declarations
     .filter((each) => !isStep(each) && !isGiven(each) && !isInherited(each))
-    .filter((each) => log.declarations.some((other) => isClash(each, other)))
+    .filter(
+      (each) => imported.includes(each.name) || declared.some((other) => isClash(each, other)),
+    )
     .map(({ name }) => name);
   return replaceTokens(donor.lines.join('\n'), ({ text, scope, isMember }) => {
     const isClashing = isMember

@@ -31,7 +31,7 @@ export function importsIn({ declarations }: CodeFile): readonly Declaration[] {
 }
 
 /** The names that an import brings in, each with its text between the braces, such as `type ProcessId`. */
-function bindingsOf({ tokens }: Declaration): readonly { name: string; text: string }[] {
+export function bindingsOf({ tokens }: Declaration): readonly { name: string; text: string }[] {
   const texts = tokens.slice(1, -2).map(({ text }) => text);
   return texts.flatMap((name, at) => {
     if (!NAME.test(name) || name === 'type' || name === 'as' || texts[at + 1] === 'as') return [];
@@ -41,6 +41,6 @@ function bindingsOf({ tokens }: Declaration): readonly { name: string; text: str
   });
 }
 
-function sourceOf({ tokens }: Declaration): string | undefined {
+export function sourceOf({ tokens }: Declaration): string | undefined {
   return tokens.at(-1)?.text;
 }

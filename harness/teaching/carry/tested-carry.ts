@@ -2,6 +2,7 @@
 import { failureFactsOf } from '../../engine/counterexample/failure-facts.ts';
 import type { Outcome } from '../guarantee/judge.ts';
 import { type Carry, carried } from './carry.ts';
+import { inOneFile } from './one-file.ts';
 import { Refusal } from './refusal.ts';
 
 export interface CarriedFiles {
@@ -47,6 +48,11 @@ export async function testedCarry(
       `Your ${from} doesn't pass its tests, and its fault would be harder to find later. Mend it first, or ${otherwise}.`,
       from,
     );
+  const whole = inOneFile(attempt);
+  if (whole !== attempt && !(await judge(carry.from, whole)).isGreen)
+    throw new Refusal(
+      `Carrying makes one file of the files of your ${from}, and as one file, it wouldn't pass its tests. Move your code into the exercise's own file by hand, and carry it again. Or ${otherwise}.`,
+    );
   if (carry.trialOf === undefined) return code;
 
   say(`Testing your ${cargo} with the code of ${into} …`);
@@ -54,7 +60,7 @@ export async function testedCarry(
   // A finished file needs no trial, and its author may have changed the given code so that it fits.
   if (after.isGreen) return code;
 
-  const trial = carry.trialOf(attempt.replaceAll('\r\n', '\n'), stub.replaceAll('\r\n', '\n'));
+  const trial = carry.trialOf(whole.replaceAll('\r\n', '\n'), stub.replaceAll('\r\n', '\n'));
   const clash = trial && firstFailure((await judge(carry.from, trial)).outcomes);
   if (clash)
     throw new Refusal(
