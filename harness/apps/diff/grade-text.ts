@@ -20,6 +20,6 @@ export function gradeLines(grade: ExerciseGrade, mend?: Mend): readonly string[]
 }
 
 /** A counterexample's sentence, with the line that threw if one did. */
-export function describeFailure({ sentence, line }: JudgedGuarantee): string {
-  return line === undefined ? sentence : `${sentence} (line ${line})`;
+export function describeFailure({ sentence, where }: JudgedGuarantee): string {
+  return where === undefined ? sentence : `${sentence} (${where})`;
 }

@@ -1,6 +1,7 @@
 // Locates the bug in an attempt by experiment: it replaces some steps of the attempt ("theirs") with those of the
 // solution ("ours"), and judges the result. If that passes, the replaced steps "mend" the code. `npm run diff` marks
 // faulty steps this way, and the feedback page about a class lists near misses.
+import { inOneFile, obstacleToOneFile } from '../../teaching/carry/one-file.ts';
 import type { Outcome } from '../../teaching/guarantee/judge.ts';
 import { attemptIn } from '../../workspace/exercises/attempts-folder.ts';
 import type { Exercise } from '../../workspace/exercises/catalog.ts';
@@ -44,7 +45,8 @@ type Trial =
  * fields or helpers. With `orSeveral`, it may be any steps, and those that fail by themselves are named.
  * To name them, it puts in all our steps that differ, and gives theirs back in turn. Steps that share fields unlike ours
  * are only given back together, so a bug among them is only known to be in their group. Nothing is found if the code hangs, has an
- * unwritten step, or stays red with all our steps, as it does with a bug outside them.
+ * unwritten step, or stays red with all our steps, as it does with a bug outside them. Nor is anything found in
+ * several files that can't become one.
  * The code runs as a stranger's does, in the sandbox.
  */
 export async function mendOf(
@@ -56,7 +58,7 @@ export async function mendOf(
   const red = guarantees.filter(isRed);
   const focus = focusOf(red)?.id;
   // Code that hangs isn't tried, because each trial would wait for the hang again.
-  if (focus === undefined || guarantees.some(isHang)) return undefined;
+  if (focus === undefined || guarantees.some(isHang) || obstacleToOneFile(code)) return undefined;
   const { steps: all } = await reviewJudged(exercise, code, guarantees);
   if (all.some(({ state }) => state === 'to do')) return undefined;
   const differing = all
@@ -102,6 +104,11 @@ export async function mendOf(
     return { steps: steps.toSorted((a, b) => a - b), points, faults, groups: [...groups.values()] };
   };
 
+  // As one file, the code may lose a fault such as a missing import, and any of our steps would then seem to mend it.
+  if (tries.length > 0 && inOneFile(code) !== code) {
+    const control = await judge([], [focus]);
+    if ('points' in control || control.red !== focus) return undefined;
+  }
   for (const steps of tries) {
     const trial = await judge(steps, [focus]);
     if ('points' in trial) {
@@ -133,7 +140,9 @@ function trialJudge(exercise: Exercise, code: string, asked: readonly Judged[], 
   };
   const trials = new Map<string, Trial>();
   const describe = (steps: readonly number[]) =>
-    `Trying our ${steps.length > 1 ? 'steps' : 'step'} ${steps.join(', ')}:`;
+    steps.length === 0
+      ? 'Trying the files as one:'
+      : `Trying our ${steps.length > 1 ? 'steps' : 'step'} ${steps.join(', ')}:`;
   return async (steps: readonly number[], likelyRed: readonly string[]): Promise<Trial> => {
     const sorted = steps.toSorted((a, b) => a - b);
     const trial =

@@ -1,9 +1,15 @@
 import { expect, test } from 'vitest';
+import { splitSolution } from '../../dev/checks/split-solutions.ts';
+import { joinFiles } from '../../teaching/attempt/own-files.ts';
+import { attemptIn } from '../../workspace/exercises/attempts-folder.ts';
 import { findExercise } from '../../workspace/exercises/catalog.ts';
 import { knownFailures } from '../../workspace/exercises/known-failures.ts';
 import { knownMistakes } from '../../workspace/exercises/known-mistakes.ts';
 import { solutionOf } from '../../workspace/exercises/solution.ts';
-import type { ExerciseResult } from '../../workspace/runner/run.ts';
+import { type ExerciseResult, run } from '../../workspace/runner/run.ts';
+import { save } from '../../workspace/system/save.ts';
+import { makeTemporaryFolder } from '../../workspace/system/temporary-folder.ts';
+import { mendOf } from './mend.ts';
 import { reviewText } from './review-text.ts';
 import { reviewJudged } from './review.ts';
 
@@ -47,6 +53,22 @@ test('a known mistake is only named if the step has its code', async () => {
   expect(await namesFor('')).toEqual(['does not flush']);
   // This fails in the same words, and in the same line.
   expect(await namesFor("if (key === 'z') this.disk.flush();")).toEqual([]);
+});
+
+test("a missing import isn't blamed on a step, although one file wouldn't need it", async () => {
+  const code = joinFiles([...splitSolution('05')].map(([name, text]) => ({ name, code: text })))
+    .replace('{ type Ballot, compare, lowest }', '{ type Ballot, lowest }')
+    .replace(/compare\(ballot, this\.promised\)/, '0 + $&');
+  const paxos = findExercise('05');
+  const from = makeTemporaryFolder();
+  save(attemptIn(from, paxos), code);
+  const [{ guarantees }] = (await run([paxos], { from, onlySeeded: true })) as [ExerciseResult];
+  const { checks, steps } = await reviewJudged(paxos, code, guarantees);
+  expect(checks[0]?.where).toMatch(/^line \d+ of acceptor\.ts$/);
+  expect(steps[0]?.rows.find(({ theirs }) => theirs?.number === checks[0]?.line)?.differs).toBe(
+    true,
+  );
+  expect(await mendOf(paxos, code, guarantees, { orSeveral: true })).toBeUndefined();
 });
 
 test('a change outside the steps is suspect when a guarantee fails', async () => {

@@ -7,7 +7,10 @@ import { bestPairing } from '../../teaching/attempt/pairing.ts';
 import type { StepCode } from './step-code.ts';
 
 export interface CodeLine {
+  /** Its number in the joined text of the attempt's files. */
   readonly number: number;
+  /** If it's in an imported file: that file's name, and its number there. */
+  readonly imported?: { readonly name: string; readonly line: number };
   readonly text: string;
   readonly tokens: readonly CodeToken[];
   /** Whether this is the first line of a declaration. */
@@ -73,13 +76,15 @@ interface Block {
 }
 
 /** The declarations of a step, without blank lines. Those of several lines (functions) come before the fields. */
-function declarationsOf({ lines, steps }: StepCode, step: number): readonly Block[] {
+function declarationsOf({ files, lines, steps }: StepCode, step: number): readonly Block[] {
   const blocks = (steps[step] ?? []).map(({ name, firstLine, lastLine, tokens }) => {
     const byLine = new Map<number, CodeToken[]>(tokens.map(({ line }) => [line, []]));
     for (const token of tokens) byLine.get(token.line)?.push(token);
+    const file = files.slice(1).findLast(({ linesAbove }) => linesAbove < firstLine);
     const all = lines.slice(firstLine - 1, lastLine).map((text, i) => {
       const number = firstLine + i;
-      return { number, text, tokens: byLine.get(number) ?? [], isFirst: i === 0 };
+      const place = file && { imported: { name: file.name, line: number - file.linesAbove } };
+      return { number, ...place, text, tokens: byLine.get(number) ?? [], isFirst: i === 0 };
     });
     return { name, lines: all.filter(({ text }) => text.trim() !== '') };
   });

@@ -20,6 +20,17 @@ export function sideBySide(
   const marked = markedLines(rows);
   const isWide = columns >= SIDE_BY_SIDE_FROM;
   const width = isWide ? Math.floor((columns - 3) / 2) : columns - 1;
+  const fileAbove = (at: number) =>
+    rows.slice(0, at).findLast(({ theirs }) => theirs)?.theirs?.imported?.name;
+  /** The heading above the first line of an imported file. The solution's side stays empty there. */
+  const headingAt = (at: number, side: 'theirs' | 'ours') => {
+    const file = rows[at]?.theirs?.imported?.name;
+    if (file === undefined || file === fileAbove(at)) return [];
+    return broken(`in ${file}`, width - GUTTER).flatMap((part) => {
+      if (side === 'ours') return isWide ? [''] : [];
+      return colour.dim(`${' '.repeat(GUTTER)}${part}`.padEnd(isWide ? width : 0));
+    });
+  };
   const cellsOf = (side: 'theirs' | 'ours', title: string, sign: string, tint: typeof colour) => {
     let indent = 0;
     const cells = rows.map((row) => {
@@ -31,12 +42,13 @@ export function sideBySide(
       const text = spaced(line).replace(new RegExp(`^ {0,${indent}}`), '');
       return broken(text, width - GUTTER).map((part, i) => {
         const mark = `${isPointed ? '›' : ' '}${isMarked ? sign : ' '}`;
-        const cell = `${(i === 0 ? String(line.number) : '').padStart(4)}${mark} ${part}`;
+        const cell = `${(i === 0 ? String(line.imported?.line ?? line.number) : '').padStart(4)}${mark} ${part}`;
         const padded = isWide && side === 'theirs' ? cell.padEnd(width) : cell;
         return isMarked ? tint(padded) : padded;
       });
     });
-    return [[colour.dim(`${' '.repeat(GUTTER)}${title}`.padEnd(isWide ? width : 0))], ...cells];
+    const head = colour.dim(`${' '.repeat(GUTTER)}${title}`.padEnd(isWide ? width : 0));
+    return [[head], ...cells.map((cell, at) => [...headingAt(at, side), ...cell])];
   };
   const left = cellsOf('theirs', name, '-', colour.red);
   const right = cellsOf('ours', 'solution', '+', colour.green);

@@ -1,9 +1,12 @@
 import { stripVTControlCharacters } from 'node:util';
 import { describe, expect, test } from 'vitest';
+import { splitSolution } from '../../dev/checks/split-solutions.ts';
 import { ownPaxos } from '../../dev/e2e/instructor/own-paxos.ts';
+import { joinFiles, splitFiles } from '../../teaching/attempt/own-files.ts';
 import { type Exercise, exercises, findExercise } from '../../workspace/exercises/catalog.ts';
 import { solutionOf } from '../../workspace/exercises/solution.ts';
 import { unwrittenStub } from '../../workspace/exercises/stub-in-git.ts';
+import { arrangeAsFiles } from './arrange-as-files.ts';
 import { inFileOrder, markedLines, diffSteps } from './rows.ts';
 import { sideBySide } from './side-by-side.ts';
 import { stepCodeOf } from './step-code.ts';
@@ -79,6 +82,40 @@ test('steps that share fields are only replaced one by one if the fields are lik
 
 test('two of our steps use the fields that they share with steps that stay', () => {
   expect(withOurSteps(paxos, renamed, [3, 4])).not.toContain('this.voices');
+});
+
+describe('an attempt in several files', () => {
+  const right = joinFiles([...splitSolution('05')].map(([name, code]) => ({ name, code })));
+  const wrong = right.replace('Math.floor(n / 2) + 1', 'Math.ceil(n / 2)');
+
+  test("only differs where its code does, and a line has its own file's name and number", () => {
+    expect(
+      compared(paxos, right)
+        .flat()
+        .filter(({ differs }) => differs),
+    ).toEqual([]);
+    const rows = compared(paxos, wrong).find((step) => step.some(({ differs }) => differs))!;
+    const ballots = splitFiles(wrong, '').at(-1)!.code.split('\n');
+    const line = ballots.findIndex((text) => text.includes('Math.ceil')) + 1;
+    for (const columns of [80, 120])
+      expect(
+        stripVTControlCharacters(sideBySide(inFileOrder(rows), { name: 'theirs', columns })),
+      ).toMatch(
+        new RegExp(String.raw`in ballots\.ts.*\n.*majority.*\n +${line} - +return Math\.ceil`),
+      );
+  });
+
+  test('has the solution arranged like its files for a plain diff', () => {
+    expect(arrangeAsFiles(solutionOf(paxos), splitFiles(wrong, ''))).toEqual([
+      ...splitSolution('05').values(),
+    ]);
+  });
+
+  test('takes our steps as one file, in which they find all names', () => {
+    const code = withOurSteps(paxos, right, [1]);
+    expect(code).not.toMatch(/from '\.|Imported file/);
+    expect(marked(code)).toEqual(marked(withOurSteps(paxos, solutionOf(paxos), [1])));
+  });
 });
 
 test('an arrow leaves the sign of a missing line visible', () => {
