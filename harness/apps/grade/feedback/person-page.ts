@@ -4,6 +4,7 @@ import { MARKS } from '../../../engine/checks/verdict.ts';
 import { layOutCalls } from '../../../engine/counterexample/code-listing/lay-out-calls.ts';
 import type { Recording } from '../../../engine/counterexample/code-listing/recording.ts';
 import type { TraceData } from '../../../engine/counterexample/trace-data.ts';
+import { placeOfLine, splitFiles } from '../../../teaching/attempt/own-files.ts';
 import { hasSteps, writtenSteps } from '../../../teaching/attempt/steps.ts';
 import type { Achievement } from '../../../teaching/guarantee/achievement.ts';
 import { GRADING_POLICY, markText } from '../../../teaching/marking/mark.ts';
@@ -26,7 +27,7 @@ import { failureFactsOf } from '../../../engine/counterexample/failure-facts.ts'
 export interface Reviewed {
   readonly exercise: Exercise;
   readonly grade: ExerciseReport;
-  /** Undefined if their file isn't at hand, or can't be read. */
+  /** The joined text of their files. Undefined if it isn't at hand, or can't be read. */
   readonly code?: string | undefined;
   /** The step that `npm run diff` says to look at first. */
   readonly step?: ReviewedStep | undefined;
@@ -70,10 +71,13 @@ export function personPage(
 
 function section(reviewed: Reviewed): Html {
   const { exercise, grade, code } = reviewed;
-  const lines = code
-    ?.trimEnd()
-    .split('\n')
-    .map((text, i) => ({ number: i + 1, text }));
+  const files = (code === undefined ? [] : splitFiles(code, exercise.file)).map((file) => {
+    const lines = file.code.trimEnd().split('\n');
+    return renderFold(
+      `Your ${file.name}`,
+      listing(lines.map((text, i) => ({ number: i + 1, text }))),
+    );
+  });
   return html`<section id="${exercise.id}">
     <h2>${headingOf(exercise)} <span>${markText(grade)}</span></h2>
     <p>
@@ -82,8 +86,7 @@ function section(reviewed: Reviewed): Html {
     ${grade.comment ? html`<p class="comment"><b>Your instructor:</b> ${grade.comment}</p>` : ''}
     ${grade.quiz?.comment ? html`<p class="comment"><b>About your ${nameOfScore(grade.quiz)}:</b> ${grade.quiz.comment}</p>` : ''}
     ${unwritten(reviewed)} ${suspect(reviewed)} ${failure(reviewed)} ${scorecard(reviewed)}
-    ${isThere(grade) ? guarantees(reviewed) : ''}
-    ${lines ? renderFold(`Your ${exercise.file}`, listing(lines)) : ''}
+    ${isThere(grade) ? guarantees(reviewed) : ''} ${files}
   </section>`;
 }
 
@@ -97,14 +100,28 @@ function aboutPrivate({ guarantees }: ExerciseReport): readonly string[] {
 }
 
 /** The step to look at first. It shows only the student's lines, because the page must not give the solution away. */
-function suspect({ exercise, step }: Reviewed): Html | string {
+function suspect({ exercise, step, code = '' }: Reviewed): Html | string {
   if (step === undefined) return '';
   const names = exercise.steps[step.number - 1]?.join(', ');
-  const lines = step.rows.flatMap(({ theirs }) => theirs ?? []);
+  const lines = step.rows
+    .flatMap(({ theirs }) => theirs ?? [])
+    .toSorted((a, b) => a.number - b.number)
+    .map(({ number, text }) => {
+      const { name, line } = placeOfLine(code, exercise.file, number);
+      return { name, number: line, text };
+    });
+  const listings =
+    splitFiles(code, exercise.file).length === 1
+      ? listing(lines)
+      : [...Map.groupBy(lines, ({ name }) => name)].map(
+          ([name, own]) =>
+            html`<p>In <code>${name}</code>:</p>
+              ${listing(own)}`,
+        );
   return html`<h3>
       Look here first: ${names ? `step ${step.number}, ${names}` : 'outside the steps'}
     </h3>
-    ${listing(lines.toSorted((a, b) => a.number - b.number))}`;
+    ${listings}`;
 }
 
 function scorecard({ achieved }: Reviewed): Html | string {

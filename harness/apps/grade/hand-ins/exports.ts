@@ -1,6 +1,7 @@
 // Recognises which exercise a handed-in file belongs to when its name doesn't say, by comparing the names that the file
 // exports with those that each exercise's stub exports.
 import { oncePerCommand } from '../../../base/invocation.js';
+import { fileAt } from '../../../teaching/attempt/own-files.ts';
 import { savedText } from '../../../teaching/attempt/saved-text.ts';
 import { type Exercise, exercises } from '../../../workspace/exercises/catalog.ts';
 import { unwrittenStub } from '../../../workspace/exercises/stub-in-git.ts';
@@ -12,7 +13,10 @@ import { LIMITS } from '../../../teaching/attempt/limits.ts';
 /** The exercise whose stub exports nearly the same names as this file. Undefined if none does, or two fit equally. */
 export function exerciseByExports(item: Item): Exercise | undefined {
   if (!isTypeScript(item.name) || item.isLink || item.size > LIMITS.attemptBytes) return undefined;
-  const own = exportsOf(tryToGet(() => savedText(item.read())) ?? '');
+  const code = tryToGet(() => savedText(item.read())) ?? '';
+  const main = fileAt(code).code;
+  // With `export *`, an answer passes on what its other files export.
+  const own = exportsOf(/^export \*/m.test(main) ? code : main);
   if (own.size === 0) return undefined;
   const [best, second] = stubExports()
     .map(({ exercise, names }) => {
@@ -24,9 +28,15 @@ export function exerciseByExports(item: Item): Exercise | undefined {
   return best?.similarity === second?.similarity ? undefined : best?.exercise;
 }
 
+/** Whether some code exports more than half of what an exercise's stub exports, whatever else it has. */
+export function hasMostExports(code: string, { id }: Exercise): boolean {
+  const { names } = stubExports().find(({ exercise }) => exercise.id === id)!;
+  return 2 * names.intersection(exportsOf(code)).size > names.size;
+}
+
 /** The other exercises whose exports this attempt has too, as when somebody pastes two into one file. */
 export function otherExercisesIn(code: string, { id }: Exercise): readonly Exercise[] {
-  const own = exportsOf(code);
+  const own = exportsOf(fileAt(code).code);
   const expected = stubExports().find(({ exercise }) => exercise.id === id)?.names;
   return stubExports()
     .filter(({ names }) => [...names].every((name) => own.has(name)))

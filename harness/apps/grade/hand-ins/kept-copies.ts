@@ -6,7 +6,8 @@ import { LIMITS } from '../../../teaching/attempt/limits.ts';
 import { savedText } from '../../../teaching/attempt/saved-text.ts';
 import { type Exercise, exercises } from '../../../workspace/exercises/catalog.ts';
 import { tryToGet } from '../../../workspace/system/try-to-get.ts';
-import type { Item } from './item.ts';
+import { type Item, unpackFiles } from './item.ts';
+import { joinedInFolder } from './joined-items.ts';
 import type { LeftOut, OtherFile, UnusedFile, Way } from './left-out.ts';
 import { hasOnlyStubCode, isStubCode, type Work } from './work.ts';
 
@@ -43,14 +44,23 @@ export async function recordKeptCopies(
   const browser = itemsAt(root, BROWSER_VERSIONS);
   if (resets.length === 0 && browser.length === 0) return;
   for (const exercise of exercises()) {
-    const { id, file } = exercise;
+    const { id } = exercise;
     if (attempts.some((it) => it.exercise.id === id && !hasOnlyStubCode(it))) continue;
-    const copies = [
-      ...resets.flatMap((folder) => itemsAt(folder, [id, file])),
-      ...browser.flatMap((folder) => itemsAt(folder, [id])).flatMap(newestFirstIn),
-    ];
+    const copies: PlacedItem[] = [];
+    for (const folder of resets.flatMap((it) => itemsAt(it, [id])).slice(0, MAX_COPIES))
+      copies.push(...(await answerIn(folder, exercise)));
+    copies.push(...browser.flatMap((folder) => itemsAt(folder, [id])).flatMap(newestFirstIn));
     leftOut.unused.push(...(await writtenAmong(copies.slice(0, MAX_COPIES), exercise)));
   }
+}
+
+/** The exercise's file in a copy of its folder, joined with the files that were kept with it. */
+async function answerIn(folder: PlacedItem, exercise: Exercise): Promise<readonly PlacedItem[]> {
+  const items = newestFirstIn(folder).map(({ item }) => item);
+  await unpackFiles(items);
+  return joinedInFolder(items, exercise)
+    .filter(({ name }) => name === exercise.file)
+    .map((item) => ({ item, way: [...folder.way, item.name] }));
 }
 
 async function writtenAmong(

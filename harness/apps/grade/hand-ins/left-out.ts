@@ -58,13 +58,17 @@ export interface FileQuestion extends GradingQuestion {
 /** A file of a hand-in that isn't graded. */
 export interface OtherFile {
   readonly way: Way;
-  readonly item?: { readonly size: number; read(): Buffer; unpack?(): Promise<void> } | undefined;
+  readonly item?:
+    | { readonly size: number; readonly isLink?: boolean; read(): Buffer; unpack?(): Promise<void> }
+    | undefined;
 }
 
 /** A file that may hold an attempt which is missing. */
 export interface UnusedFile extends OtherFile {
   /** Whether it's the exercise's test file. That's only a doubt if not even the stub came with it. */
   readonly isTestFile?: true;
+  /** Whether one of our checks has its name. Then it only matters to an attempt that imports a file of that name. */
+  readonly isNamedLikeOurs?: true;
   /** The id of the exercise whose code went unused, if the rest of the file is graded. */
   readonly exercise?: string;
 }
@@ -155,6 +159,8 @@ export function afterChoice(
 }
 
 export const EMPTY = 'there are no exercises in it';
+export const UNOWNED =
+  "an answer imports a file of this name, but it's unclear whose this one is. Put it into a folder with that answer, or begin both names alike";
 export const EMPTY_FILE = "it's empty, so ask for it again";
 export const TOO_LONG = `it has more than ${formatBytes(LIMITS.attemptBytes)}, so ask for a shorter one`;
 export const UNREADABLE = "it's a link or can't be read, so ask for it again";

@@ -23,6 +23,7 @@ import {
 } from '../judging/grade-checkout.ts';
 import { isKeptCopy } from '../hand-ins/kept-copies.ts';
 import { nameGradedFile, type OtherFile } from '../hand-ins/left-out.ts';
+import { splitFiles } from '../../../teaching/attempt/own-files.ts';
 import { LIMITS } from '../../../teaching/attempt/limits.ts';
 
 /** All files that may be one person's attempt at an exercise. */
@@ -90,7 +91,7 @@ export function choicesOf(
     };
     const key = keyOf(choice);
     const originals = [...(counted ? [counted] : []), ...candidates, ...kept];
-    const mended = table ? changedCopies(table, key, originals) : [];
+    const mended = table ? changedCopies(table, key, originals, exercise.file) : [];
     const rivals = [candidates, mended, kept].flatMap((files) =>
       files.filter(mayBeCode).slice(0, MAX_RIVALS),
     );
@@ -191,7 +192,8 @@ function codeIn(folder: Checkout['folder'], exercise: Exercise): Buffer | undefi
   const path = attemptIn(folder, exercise);
   const read = readUntrustedAttempt(path);
   if (!('value' in read)) return undefined;
-  const bytes = read.value.includes('\uFFFD') ? readFileSync(path) : undefined;
+  const isOneFile = splitFiles(read.value, exercise.file).length === 1;
+  const bytes = isOneFile && read.value.includes('\uFFFD') ? readFileSync(path) : undefined;
   if (bytes === undefined || isUtf8(bytes)) return Buffer.from(read.value);
   // The keys in marks.csv are hashes of this text, and for a file in a legacy code page they're made from Windows-1252.
   return Buffer.from(new TextDecoder('windows-1252').decode(bytes).replaceAll(/\r\n?/g, '\n'));

@@ -57,8 +57,8 @@ export function questionsOnMissing(
 export function mayHoldMissing(row: EnrolledRow, unused: readonly UnusedFile[], id: string) {
   const isAtIt = ({ exercise }: Work['attempts'][number]) => exercise.id === id;
   const files = unused.filter(
-    ({ exercise = id, isTestFile }) =>
-      exercise === id && !(isTestFile && row.attempts.some(isAtIt)),
+    ({ exercise = id, isTestFile, isNamedLikeOurs }) =>
+      exercise === id && !isNamedLikeOurs && !(isTestFile && row.attempts.some(isAtIt)),
   );
   return files.length === 0 || row.attempts.some((it) => isAtIt(it) && !hasOnlyStubCode(it))
     ? []

@@ -3,7 +3,9 @@
 // which is the file of marks for a course platform.
 
 import { plural } from '../../../engine/text/plural.ts';
-import { numberOf } from '../../../workspace/exercises/catalog.ts';
+import { isOwnName } from '../../../teaching/attempt/own-files.ts';
+import { fileNameOf } from '../../../teaching/attempt/syntax.ts';
+import { findExercise, numberOf } from '../../../workspace/exercises/catalog.ts';
 import { paragraph } from '../../../workspace/terminal/paragraph.ts';
 import { visible } from '../../../workspace/terminal/visible.ts';
 import { NOT_HANDED_IN } from '../roster/match-roster.ts';
@@ -39,14 +41,24 @@ export function isSettled({ settled = [] }: Graded, { id, changed }: ExerciseGra
 
 /**
  * A question for each attempt that couldn't run, asked before marks are uploaded, because its 0 says nothing about the
- * work in it.
+ * work in it. One that lacks a file has its question already.
  */
-export function uploadQuestions({ checkout, exercises }: Graded): readonly GradingQuestion[] {
+export function uploadQuestions({
+  checkout,
+  exercises,
+  questions = [],
+}: Graded): readonly GradingQuestion[] {
   return exercises
+    .filter(
+      ({ id }) => !questions.some(({ text }) => text.startsWith(`${id} couldn't run, because`)),
+    )
     .filter((grade) => couldNotRun(grade) && grade.weight !== 0)
     .map(({ id, file, guarantees: [first = { story: '' }] }) => {
       const { sentence, location } = failureFactsOf(first);
-      const place = `${file?.path ?? checkout}${location ? `, line ${location.line}` : ''}`;
+      const name = fileNameOf(location?.file ?? '');
+      const mains = [findExercise(id).file, fileNameOf(file?.name ?? checkout)];
+      const inFile = isOwnName(name) && !mains.includes(name) ? ` of ${name}` : '';
+      const place = `${file?.path ?? checkout}${location ? `, line ${location.line}${inFile}` : ''}`;
       const text = `${id} couldn't run, in ${place}: ${sentence || first.story}`;
       return { text, exercise: id, isPrecaution: true, isAboutFiles: true };
     });

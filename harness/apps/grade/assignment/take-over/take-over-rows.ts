@@ -113,7 +113,7 @@ export async function takeOverRows(
         leaveOut(`the hand-in of ${about.person} has changed since then`);
         continue;
       }
-      const mended = key ? changedCopies(file, key, originals) : [];
+      const mended = key ? changedCopies(file, key, originals, choice.exercise.file) : [];
       const { index = 0 } = findChosen(mark, row.candidates) ?? {};
       if (index > choice.rivals.length && mended.length === 0)
         throw missingFileError(`a mended file in ${folderOfCopies(file, key)}`);
