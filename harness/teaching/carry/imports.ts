@@ -14,7 +14,9 @@ export function withImportsOf(donor: CodeFile, code: string): string {
   for (const each of importsIn(donor)) {
     const missing = bindingsOf(each).filter(({ name }) => words.has(name) && !known.has(name));
     if (missing.length === 0) continue;
-    const same = importsIn(new CodeFile(result)).find((it) => sourceOf(it) === sourceOf(each));
+    const same = importsIn(new CodeFile(result)).find(
+      (it) => importedFrom(it) === importedFrom(each),
+    );
     const brace = same?.tokens.findIndex(({ text }) => text === '}') ?? -1;
     const last = same?.tokens[1]?.text === '{' ? same.tokens[brace - 1] : undefined;
     const end = last && last.start + last.text.length;
@@ -41,6 +43,6 @@ export function bindingsOf({ tokens }: Declaration): readonly { name: string; te
   });
 }
 
-export function sourceOf({ tokens }: Declaration): string | undefined {
+export function importedFrom({ tokens }: Declaration): string | undefined {
   return tokens.at(-1)?.text;
 }

@@ -5,7 +5,7 @@ import { withoutBlankHeader } from '../attempt/blank-header.ts';
 import { CodeFile, formatHeading, isLink, replaceTokens } from '../attempt/move-code.ts';
 import { type Declaration, FILE, ownerOf } from '../attempt/outline.ts';
 import { importedName, splitFiles } from '../attempt/own-files.ts';
-import { bindingsOf, importsIn, sourceOf } from './imports.ts';
+import { bindingsOf, importsIn, importedFrom } from './imports.ts';
 
 interface NamedFile {
   /** Empty for the exercise's own file. */
@@ -105,7 +105,7 @@ function inRunningOrder(files: readonly NamedFile[]): readonly NamedFile[] {
     begun.add(each);
     const imported = each.file.declarations
       .filter((it) => isLink(it) && !ONLY_TYPES.test(wordsOf(it).join(' ')))
-      .map((it) => importedName(sourceOf(it)?.slice(1, -1) ?? ''))
+      .map((it) => importedName(importedFrom(it)?.slice(1, -1) ?? ''))
       .flatMap((source) => files.find(({ name }) => name === source) ?? []);
     return [...imported.flatMap(run), each];
   };
@@ -114,7 +114,7 @@ function inRunningOrder(files: readonly NamedFile[]): readonly NamedFile[] {
 
 /** One statement for each package, and one for each `import * as`. */
 function mergeImports(imports: readonly Declaration[]): string {
-  const statements = [...Map.groupBy(imports, sourceOf)].flatMap(([source, same]) => {
+  const statements = [...Map.groupBy(imports, importedFrom)].flatMap(([source, same]) => {
     const texts = [...Map.groupBy(same.flatMap(bindingsOf), ({ name }) => name).values()].map(
       (alike) => (alike.find(({ text }) => !text.startsWith('type ')) ?? alike[0]!).text,
     );
