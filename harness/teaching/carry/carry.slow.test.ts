@@ -8,6 +8,7 @@ import { joinFiles, splitFiles } from '../attempt/own-files.ts';
 import { findStepLabels } from '../attempt/step-labels.ts';
 import { applyMistake, type Edit } from '../mutation-testing/mistakes.ts';
 import { CARRIES, type Carry, carried } from './carry.ts';
+import { type JudgeCode, testedCarry } from './tested-carry.ts';
 import { trialOf } from './trial.ts';
 
 const [intoLog, intoStore] = CARRIES as [Carry, Carry];
@@ -128,6 +129,14 @@ describe('code in several files', () => {
     expect(() => carried(intoLog, own, receiver.replace(' electionTimeoutMs,', ''))).toThrow(
       'Your election uses electionTimeoutMs, but',
     );
+  });
+
+  test("is refused if it doesn't pass its tests as one file", async () => {
+    const attempt = cut(election, 'export class RaftServer', importing('Server'));
+    const judge: JudgeCode = async (_, code) => ({ isGreen: code === attempt, outcomes: [] });
+    await expect(
+      testedCarry(intoLog, { attempt, receiver: log, stub: log }, judge, () => {}),
+    ).rejects.toThrow("as one file, it wouldn't pass its tests");
   });
 
   test('is refused if it renames what it imports', () => {
