@@ -1,12 +1,14 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
+import { splitSolution } from '../../../dev/checks/split-solutions.ts';
 import { blankTokens } from '../../../teaching/attempt/odd-characters.ts';
+import { joinFiles } from '../../../teaching/attempt/own-files.ts';
 import { applyMistake } from '../../../teaching/mutation-testing/mistakes.ts';
-import { exercises } from '../../../workspace/exercises/catalog.ts';
+import { exercises, findExercise } from '../../../workspace/exercises/catalog.ts';
 import { knownMistakes } from '../../../workspace/exercises/known-mistakes.ts';
 import { rightAnswers } from '../../../workspace/exercises/right-answers.ts';
 import { solutionOf } from '../../../workspace/exercises/solution.ts';
-import { digestCode } from './digest.ts';
+import { digestCode, digestInAnyFiles, stepsLikeSolution } from './digest.ts';
 
 describe.each(exercises())('$id', (exercise) => {
   const solution = solutionOf(exercise);
@@ -39,9 +41,19 @@ describe.each(exercises())('$id', (exercise) => {
       ...each,
       code: applyMistake(solution, each),
     }));
-    const same = [...right, ...wrong].filter(({ code }) => digestCode(code) === digest);
+    const inAnyFiles = digestInAnyFiles(solution);
+    const same = [...right, ...wrong].filter(
+      ({ code }) => digestCode(code) === digest || digestInAnyFiles(code) === inAnyFiles,
+    );
     expect(same.map(({ title }) => title)).toEqual([]);
   });
+});
+
+test.for(['05', '22'] as const)('the solution of %s is found in three files', (number) => {
+  const exercise = findExercise(number);
+  const code = joinFiles([...splitSolution(number)].map(([name, own]) => ({ name, code: own })));
+  expect(digestInAnyFiles(code)).toBe(digestInAnyFiles(solutionOf(exercise)));
+  expect(stepsLikeSolution(exercise, code)).toEqual(exercise.steps.map(() => true));
 });
 
 test.each([

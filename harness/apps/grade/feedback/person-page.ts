@@ -4,7 +4,7 @@ import { MARKS } from '../../../engine/checks/verdict.ts';
 import { layOutCalls } from '../../../engine/counterexample/code-listing/lay-out-calls.ts';
 import type { Recording } from '../../../engine/counterexample/code-listing/recording.ts';
 import type { TraceData } from '../../../engine/counterexample/trace-data.ts';
-import { placeOfLine, splitFiles } from '../../../teaching/attempt/own-files.ts';
+import { splitFiles } from '../../../teaching/attempt/own-files.ts';
 import { hasSteps, writtenSteps } from '../../../teaching/attempt/steps.ts';
 import type { Achievement } from '../../../teaching/guarantee/achievement.ts';
 import { GRADING_POLICY, markText } from '../../../teaching/marking/mark.ts';
@@ -106,10 +106,11 @@ function suspect({ exercise, step, code = '' }: Reviewed): Html | string {
   const lines = step.rows
     .flatMap(({ theirs }) => theirs ?? [])
     .toSorted((a, b) => a.number - b.number)
-    .map(({ number, text }) => {
-      const { name, line } = placeOfLine(code, exercise.file, number);
-      return { name, number: line, text };
-    });
+    .map(({ number, text, imported }) => ({
+      name: imported?.name ?? exercise.file,
+      number: imported?.line ?? number,
+      text,
+    }));
   const listings =
     splitFiles(code, exercise.file).length === 1
       ? listing(lines)

@@ -12,6 +12,8 @@ import { choicesOf } from '../questions/choices.ts';
 import { folderOfCopies } from '../questions/copies-to-mend.ts';
 import { folderWith, type SampleFiles, saveSample, zip } from '../sample-files.ts';
 import { checkoutsAmong, checkoutsIn } from './checkouts.ts';
+import { itemAt } from './item.ts';
+import { isHandedOut } from './our-files.ts';
 
 const [clock, paxos] = [findExercise('01'), findExercise('05')];
 const IN_CLOCK = `exercises/${clock.id}/`;
@@ -54,6 +56,14 @@ test.for<[string, (who: string, id: number) => SampleFiles]>([
   ['a folder each', (who) => answer(`${who}/`, who)],
   ['names with the person', (who) => answer(`${who}-`, who)],
   ['joined files', (who) => ({ [`${who}-${clock.file}`]: joined(who) })],
+  [
+    'JSON downloads',
+    (who) => ({
+      [`${who}/my-kata.json`]: JSON.stringify({
+        attempts: [{ id: clock.id, points: 0, code: joined(who) }],
+      }),
+    }),
+  ],
   ['Canvas', (who, id) => answer(`${who}_${id}_900_`, who)],
   [
     'Canvas, the second time',
@@ -101,6 +111,15 @@ describe.for(['ada/', `ada/${IN_CLOCK}`, 'ada_1_900_'])('in %s', (prefix) => {
     const { checkouts } = await checkoutsIn(folder);
     expect(checkouts.map((it) => judgedCode(it.folder, clock))).toEqual([MAIN]);
   });
+});
+
+test("a file of the instructor's own answer doesn't count as handed out", () => {
+  const folder = folderWith({ 'tally.ts': '', 'README.md': '' });
+  const ours = { ...clock, stub: join(folder, clock.file) };
+  const handedOut = ['tally.ts', 'README.md'].filter((it) =>
+    isHandedOut(itemAt(join(folder, it)), ours),
+  );
+  expect(handedOut).toEqual(['README.md']);
 });
 
 test("two of somebody's answers import different files of one name", async () => {

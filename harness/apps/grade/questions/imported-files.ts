@@ -26,11 +26,16 @@ export function missingFilesOf(code: string, main: string): readonly string[] {
   return [...new Set(importedNames(code))].filter((name) => !names.includes(name));
 }
 
-/** The question about the answer at `path`, which couldn't run, if it lacks a file. */
+/**
+ * The question about the answer at `path`, which couldn't run, if it lacks a file.
+ *
+ * @param isTyped Whether only that file was named on the command line, so that nobody has looked beside it
+ */
 export function askAboutMissingFiles(
   { id, file }: { readonly id: string; readonly file: string },
   path: string,
   code: string,
+  isTyped: boolean,
 ): readonly GradingQuestion[] {
   const missing = missingFilesOf(code, file);
   if (missing.length === 0) return [];
@@ -40,7 +45,10 @@ export function askAboutMissingFiles(
   const sent = uploadNamed(basename(path))?.file;
   const as = sent ? ` as ${listed(basename(path).slice(0, -sent.length))}` : '';
   const them = missing.length > 1 ? 'them' : 'it';
-  const text = `${id} couldn't run, because ${path} came without ${listed('')}. Ask for ${them}, and add ${them} to the hand-in${as}.`;
+  const next = isTyped
+    ? `Put ${them} beside that file, and grade their folder.`
+    : `Ask for ${them}, and add ${them} to the hand-in${as}.`;
+  const text = `${id} couldn't run, because ${path} came without ${listed('')}. ${next}`;
   return [{ text, exercise: id, isAboutFiles: true }];
 }
 
