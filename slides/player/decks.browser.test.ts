@@ -1,4 +1,4 @@
-import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { copyFileSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Page } from 'playwright-core';
@@ -573,6 +573,25 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
       expect(saved.trouble).toBe('');
       expect(saved.entries).toEqual(inNode('raft-split-vote'));
       expect(await page.evaluate('reveal.getIndices().h'), 'the deck is where it was').toBe(0);
+    });
+
+    test('may import another file, and runs again when that is saved', async () => {
+      const exercise = '06-raft-leader-election';
+      const saveServer = (like: string) =>
+        copyFileSync(
+          join(ROOT, like, exercise, `${exercise.slice(3)}.ts`),
+          join(mine, exercise, 'server.ts'),
+        );
+      await show('raft-split-vote');
+      await page.evaluate('void (globalThis.again = nextRun(scene))');
+      saveServer('exercises');
+      write(exercise, 'exercises', () => "export * from './server.ts';");
+      await page.evaluate('again');
+      expect((await shown()).trouble).toMatch(/haven't written step 1 yet/);
+      await page.evaluate('void (globalThis.again = nextRun(scene))');
+      saveServer('solutions');
+      await page.evaluate('again');
+      expect((await shown()).entries).toEqual(inNode('raft-split-vote'));
     });
 
     test.each<

@@ -10,6 +10,7 @@ import { tokenOf, versionOf } from '../../../workspace/progress/last-failure.ts'
 import { outsideOfVitest, spawnCommand } from '../command.ts';
 import { terminal } from '../terminal.ts';
 import { copyCheckout } from '../copied-checkout.ts';
+import { splitSolution } from '../../checks/split-solutions.ts';
 import { hasTmux } from '../../verify/installed.ts';
 import { save } from '../../../workspace/system/save.ts';
 import { listen } from '../../../workspace/system/localhost.ts';
@@ -104,6 +105,20 @@ test('npm test -- --debug stops in each call that leads to a ✗, and ends by it
   expect(run.all()).toMatch(
     /\n✗ +30 .*accepted.*\nStopped in a1, before it does that\.\nThe run is over\.\n$/,
   );
+});
+
+test('a debugger stops in an imported file, and knows the names that it imports', async () => {
+  const files = new Map(splitSolution('05'));
+  const code = files
+    .get('acceptor.ts')!
+    .replace('if (compare(ballot, this.promised) < 0) return;', '');
+  for (const [name, text] of files.set('acceptor.ts', code)) save(join(from, paxos.id, name), text);
+  const line = code.split('\n').findIndex((each) => each.startsWith('  receive(')) + 1;
+  const run = talkTo(LAUNCH, 'test', '05', 'accept', '--from', from, '--debug', '--port', '0');
+  const { says, type } = await debuggerOf(run);
+  await says(new RegExp(`break in .*acceptor.ts:${line}\n[^]*?debug> `));
+  type('exec("typeof compare")');
+  await says(/'function'/);
 });
 
 test('npm run replay -- --debug plays the run that a search found, and each handler once', async () => {
