@@ -1,9 +1,11 @@
 // Runs the files of an attempt as Node runs modules: each one once, after those that it imports. Imports and exports
 // are getters, so two files may import each other, and a value that's used too early throws.
+import { parseLocation } from '../../engine/counterexample/failure-facts.ts';
+import { findRunningLine } from '../../engine/simulator/stack.ts';
 import { cannotLoad } from './load-exports.ts';
 import type { ModuleLinks, Reference } from './module-to-function.ts';
 import { type AttemptFile, importedFile } from './split-attempt.ts';
-import { type Node, place } from './syntax.ts';
+import { fileNameOf, type Node, place } from './syntax.ts';
 import { findUsedNames } from './unused-imports.ts';
 
 /** A file that's ready to run. */
@@ -69,7 +71,7 @@ export function linkFiles(
     return new Map([
       ...passedOn.filter(([name]) => name !== 'default'),
       ...gettersFor(file, reExports),
-      ...ownExports.map((name) => [name, () => start(file)[name]] as const),
+      ...ownExports.map((name) => [name, () => readExport(file, start(file), name)] as const),
     ]);
   }
 
@@ -82,7 +84,9 @@ export function linkFiles(
     const missing =
       absent.find(([local]) => used.has(local))?.[1] ?? reExports.values().find(isMissing);
     if (missing === undefined) return;
-    const sentence = `${file.name} imports ${missing.name} from '${missing.source}', which doesn't export it. ${EXPORT_IT}`;
+    const [what, advice] =
+      missing.name === 'default' ? ['a default', ADD_DEFAULT] : [missing.name, EXPORT_IT];
+    const sentence = `${file.name} imports ${what} from '${missing.source}', which doesn't export it. ${advice}`;
     throw cannotLoad(sentence, place(file.path, file.code, missing.start));
   }
 
@@ -92,10 +96,26 @@ export function linkFiles(
   return { ...objectWith(allExports(main, new Set())) };
 }
 
+/** @throws an error for the attendee if the file hasn't yet run the line that declares it */
+function readExport(file: AttemptFile, exported: Values, name: string): unknown {
+  try {
+    return exported[name];
+  } catch (error) {
+    if (!(error instanceof ReferenceError)) throw error;
+    const where = findRunningLine() ?? file.path;
+    const user = fileNameOf(parseLocation(where)?.file ?? where);
+    throw cannotLoad(
+      `${user} uses ${name} while it loads, but ${file.name} hasn't made it yet, because the files import each other and one has to run first. Use ${name} only inside a function or a class, or move it into a file of its own.`,
+      where,
+    );
+  }
+}
+
 function objectWith(getters: Getters): Values {
   const object = Object.create(null) as Values;
   for (const [name, get] of getters) Object.defineProperty(object, name, { get, enumerable: true });
   return object;
 }
 
+const ADD_DEFAULT = 'Write `export default` there, or put the name in braces here.';
 const EXPORT_IT = "Write `export` before it there, or if it's a type, write `type` before it here.";

@@ -43,6 +43,11 @@ test.each([
   expect(load(`export const three = ${expression};`)).toEqual({ three: 3 });
 });
 
+test('a file that is refused anyway also hears of the clocks in its handlers', () => {
+  const [sentence] = refusalOf('class A { async ask() {', 'Math.random();', 'Date.now(); } }');
+  expect(sentence).toMatch(/calls Math\.random\(\) \(line 2\)[^]*calls Date\.now\(\) \(line 3\)/);
+});
+
 test('all refusals of a file come at once, by reason, and each with its line', () => {
   const [sentence, where] = refusalOf(
     'class A {',

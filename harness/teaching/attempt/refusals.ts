@@ -42,6 +42,26 @@ export function findRefusals(
   return refusals;
 }
 
+/**
+ * The clocks, timers and random numbers that the simulator will refuse once a handler gets to them. They may be in code
+ * that never runs, so they only join the list of an attempt that's refused anyway.
+ */
+export function findLaterRefusals(
+  code: string,
+  program: Node,
+  known: readonly FileRefusal[],
+): readonly FileRefusal[] {
+  const offsets = new Set(known.map(({ offset }) => offset));
+  const refusals: FileRefusal[] = [];
+  visit(program, (node) => {
+    const called = offsets.has(node.start) ? undefined : unrepeatableCallIn(node, code);
+    if (called === undefined) return;
+    const why = `, so no run could be repeated. ${adviseOnCall(called)}`;
+    refusals.push({ offset: node.start, what: `calls ${called}()`, why });
+  });
+  return refusals;
+}
+
 type Reason = Omit<FileRefusal, 'offset'> | undefined;
 
 function judgeSyntax(node: Node): Reason {
@@ -100,14 +120,12 @@ function findWhileLoading(program: Node, code: string): FileRefusal[] {
     if (node.params !== undefined || (node.type === 'PropertyDefinition' && !node.static)) return;
     if (node.type === 'CallExpression' || node.type === 'NewExpression') {
       const [callee, args] = [node.callee as Node, node.arguments as readonly Node[]];
-      const name =
-        callee.end - callee.start > MAX_NAME_LENGTH ? '' : code.slice(callee.start, callee.end);
-      const called = node.type === 'NewExpression' ? `new ${name}` : name;
-      if (UNREPEATABLE.test(called) && (called !== 'new Date' || args.length === 0))
+      const called = unrepeatableCallIn(node, code);
+      if (called !== undefined)
         refusals.push({
           offset: node.start,
           what: `calls ${called}()`,
-          why: whyNotWhileLoading(called),
+          why: ` while it loads, so no run could be repeated. ${adviseOnCall(called)}`,
         });
       for (const each of [callee, ...(CALLS_AT_ONCE.has(memberKeyOf(callee)) ? args : [])]) {
         const { params, body } = functions.get(each.name) ?? each;
@@ -131,10 +149,18 @@ function topLevelFunctions(program: Node): ReadonlyMap<unknown, Node> {
   );
 }
 
-function whyNotWhileLoading(called: string): string {
-  const [, advice = 'Call this.now() in a handler'] =
-    INSTEAD.find(([names]) => names.test(called)) ?? [];
-  return ` while it loads, so no run could be repeated. ${advice}`;
+/** The name of the clock, the timer or the source of random numbers that a node calls, if it does. */
+function unrepeatableCallIn(node: Node, code: string): string | undefined {
+  if (node.type !== 'CallExpression' && node.type !== 'NewExpression') return undefined;
+  const { start, end } = node.callee as Node;
+  const name = end - start > MAX_NAME_LENGTH ? '' : code.slice(start, end);
+  const called = node.type === 'NewExpression' ? `new ${name}` : name;
+  const isFixedDate = called === 'new Date' && (node.arguments as readonly Node[]).length > 0;
+  return UNREPEATABLE.test(called) && !isFixedDate ? called : undefined;
+}
+
+function adviseOnCall(called: string): string {
+  return INSTEAD.find(([names]) => names.test(called))?.[1] ?? 'Call this.now() in a handler';
 }
 
 function uses(name: string, why: string): Reason {
