@@ -1,6 +1,7 @@
 import { existsSync, globSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, join, sep } from 'node:path';
 import { beforeEach, describe, expect, test } from 'vitest';
+import { joinFiles } from '../../teaching/attempt/own-files.ts';
 import { findExercise } from '../../workspace/exercises/catalog.ts';
 import { unwrittenStub } from '../../workspace/exercises/stub-in-git.ts';
 import { save } from '../../workspace/system/save.ts';
@@ -311,4 +312,19 @@ test("a damaged list is named with its field, and nobody's folder is given away"
   const list = join(folder, 'room.json');
   save(list, readFileSync(list, 'utf8').replace('"folder"', '"foldr"'));
   expect(startRoom).toThrow("room.json is damaged: 'folder' in entry 1 of 'people' is missing.");
+});
+
+test('a change in an imported file is a change, and the collection has all files', () => {
+  const main = { name: quorum.file, code: "export * from './size.ts';" };
+  const withSize = (code: string) => ({
+    [quorum.id]: joinFiles([main, { name: 'size.ts', code }]),
+  });
+  handIn('Anna', withSize('export const size = 1;'));
+  const changed = withSize('export const size = 2;');
+  expect(stateOf(changed)).toBe('older');
+  handIn('Anna', changed);
+  const collected = globSync(`**/${quorum.file}`, { cwd: folder });
+  expect(collected.map((path) => readFileSync(join(folder, path), 'utf8'))).toEqual([
+    changed[quorum.id],
+  ]);
 });

@@ -43,6 +43,8 @@ export interface ComparedRow {
 }
 
 export interface ComparedLine {
+  /** The name of its file, if the attempt imports that. */
+  readonly file?: string;
   readonly number: number;
   /** Without the indentation of its declaration. */
   readonly text: string;

@@ -2,6 +2,7 @@
 // only ever read as text. Unlike `npm run diff`, this therefore can't test its guess about the faulty step.
 import type { Outcome } from '../../../teaching/guarantee/judge.ts';
 import { outlineOf } from '../../../teaching/attempt/outline.ts';
+import { placeOfLine } from '../../../teaching/attempt/own-files.ts';
 import type { Exercise } from '../../../workspace/exercises/catalog.ts';
 import { isRed } from '../../../workspace/runner/focus.ts';
 import { reviewJudged } from '../../diff/review.ts';
@@ -34,7 +35,7 @@ export async function compareShownCode(attempt: ShownAttempt): Promise<CodeCompa
     functions: exercise.steps[step.number - 1] ?? [],
     state: step === likeliest ? 'likeliest' : stateOf(step),
     mistake: step.state === 'suspect' ? step.mistake?.title : undefined,
-    rows: describeRows(inFileOrder(step.rows)),
+    rows: describeRows(inFileOrder(step.rows), code),
   });
   const suspicion = ({ state, weight }: ReviewedStep) => (state === 'suspect' ? weight : -1);
   return {
@@ -51,9 +52,15 @@ function breakTie(step: ReviewedStep): ReviewedStep {
   return step.own.some(isRed) ? { ...step, weight: step.weight + TIE_BREAKER } : step;
 }
 
-function describeRows(rows: readonly DiffRow[]): readonly ComparedRow[] {
+function describeRows(rows: readonly DiffRow[], code: string): readonly ComparedRow[] {
   const [theirs, ours] = [describeSide(rows, 'theirs'), describeSide(rows, 'ours')];
-  return rows.map((_, i) => ({ theirs: theirs[i], ours: ours[i] }));
+  return rows.map((_, i) => ({ theirs: theirs[i] && placeInFile(theirs[i], code), ours: ours[i] }));
+}
+
+/** Gives a line the number that its author sees, which is the one in its own file. */
+function placeInFile(line: ComparedLine, code: string): ComparedLine {
+  const { name: file, line: number } = placeOfLine(code, '', line.number);
+  return file === '' ? line : { ...line, file, number };
 }
 
 function describeSide(rows: readonly DiffRow[], side: keyof ComparedRow) {

@@ -42,7 +42,10 @@ function renderCell(
       ? html`<td class="lacks">no such line</td>`
       : html`<td></td>`;
   const code = html`<code>${highlight(line.text)}</code>`;
-  return html`<td data-line="${line.number}" class="${line.differs ? side : ''}">${code}</td>`;
+  const file = line.isFirst && line.file ? html` <span class="quiet">in ${line.file}</span>` : '';
+  return html`<td data-line="${line.number}" class="${line.differs ? side : ''}">
+    ${code}${file}
+  </td>`;
 }
 
 /** Colours a line without the editor's parser, which would be most of the page's script. */
