@@ -43,9 +43,9 @@ function partHtml({ title, facts, isDetail }: TurnPart): Html {
 }
 
 /** A call with its lines and their values, for an element that keeps white space. */
-export function callRows({ title, remark, lines }: RecordedCall): readonly Html[] {
+export function callRows({ title, file, remark, lines }: RecordedCall): readonly Html[] {
   return [
-    html`<b>${title}</b>`,
+    html`<b>${title}${file ? ` in ${file}` : ''}</b>`,
     ...lines.map(({ line, code, values }) => {
       const numbered = `${String(line).padStart(4)}  ${code}`;
       return html`<div>${numbered}<i>${values}</i></div>`;

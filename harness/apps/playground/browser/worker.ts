@@ -7,7 +7,8 @@ import type { PlayedTour } from '../../../teaching/tour/play-tour.ts';
 import { flawIn } from '../../../teaching/attempt/flaws.ts';
 import type { Link } from '../link.ts';
 import { type Attempt, exportsOf, testsOf } from '../../../teaching/attempt/load.ts';
-import { fileNameOf, place } from '../../../teaching/attempt/syntax.ts';
+import { splitAttempt } from '../../../teaching/attempt/split-attempt.ts';
+import { place } from '../../../teaching/attempt/syntax.ts';
 import { findLoadError } from '../../../teaching/attempt/load-exports.ts';
 import { classifyFailure } from '../../../engine/checks/failure.ts';
 import type { Guarantee } from '../../../teaching/guarantee/guarantee.ts';
@@ -182,9 +183,12 @@ function reportWalk(number: number, guarantee: Guarantee, route: Route): void {
 }
 
 /** What an editor or git did to code that can't be parsed, and where. */
-function flawOfFile({ code, path }: Attempt): ReturnType<typeof findLoadError> {
-  const flaw = flawIn(code, fileNameOf(path));
-  return flaw && [`${flaw.sentence} ${flaw.remedy}`, place(path, code, flaw.offset)];
+function flawOfFile(attempt: Attempt): ReturnType<typeof findLoadError> {
+  for (const { name, code, path } of splitAttempt(attempt)) {
+    const flaw = flawIn(code, name);
+    if (flaw) return [`${flaw.sentence} ${flaw.remedy}`, place(path, code, flaw.offset)];
+  }
+  return undefined;
 }
 
 function answer(exported: Record<string, unknown>, ask: NonNullable<PageJob['ask']>): unknown {

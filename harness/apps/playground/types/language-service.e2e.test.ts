@@ -2,6 +2,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { joinFiles } from '../../../teaching/attempt/own-files.ts';
 import { blankOf } from '../../../workspace/exercises/blank.ts';
 import { exercises, findExercise, outages } from '../../../workspace/exercises/catalog.ts';
 import { solutionOf } from '../../../workspace/exercises/solution.ts';
@@ -77,4 +78,23 @@ test.each([
 test("a callback's body has no signature of the call around it", () => {
   expect(service.signature(...withLine('this.peers.map('))).toBeDefined();
   expect(service.signature(...withLine('this.peers.map((peer) => { let a,'))).toBeUndefined();
+});
+
+test('each file of an answer is a module of its own, with its own lines', () => {
+  const text = joinFiles([
+    { name: 'paxos.ts', code: "import './tally.ts';\nexport const size = 3;" },
+    {
+      name: 'tally.ts',
+      code: "import { size as all } from './paxos.ts';\nexport const size: string = all;",
+    },
+  ]);
+  service.nameMainFile('paxos.ts');
+  const from = text.lastIndexOf('size');
+  expect(service.errors(text)).toMatchObject([{ code: 2322, file: 'tally.ts', line: 2, from }]);
+  expect(service.hover(text, from)).toMatchObject({ declaration: 'const size: string', from });
+  const at = text.length + ' all.'.length;
+  expect(service.completions(`${text} all.toF`, at + 3)).toMatchObject({
+    from: at,
+    isMember: true,
+  });
 });

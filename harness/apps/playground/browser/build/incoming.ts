@@ -5,6 +5,7 @@ import { flawOfFormat } from '../../../../teaching/attempt/flaws.ts';
 import { type Link, decodeLink } from '../../link.ts';
 import { savedText } from '../../../../teaching/attempt/saved-text.ts';
 import type { PageExercise } from '../exercise.ts';
+import { nameBeforeSaving } from './chosen-files.ts';
 import { formatBytes, LIMITS } from '../../../../teaching/attempt/limits.ts';
 
 interface Refusal {
@@ -73,10 +74,12 @@ export async function fromFile(
   all: readonly PageExercise[],
   open: PageExercise,
 ): Promise<AcceptedFile | Refusal> {
-  const name = file.name.replace(/(?: ?\(\d+\))?\.ts(?:\.txt|\.rtf)?$/, '.ts');
+  const name = nameBeforeSaving(file.name);
   const exercise = all.find((each) => each.file === name);
   if (exercise === undefined)
-    return refuse(`${file.name} doesn't belong to any exercise. Open a file like ${open.file}.`);
+    return refuse(
+      `${file.name} doesn't belong to any exercise. Open a file like ${open.file}. Choose the files that it imports together with it.`,
+    );
   if (file.size > LIMITS.attemptBytes)
     return refuse(
       `${file.name} has more than ${formatBytes(LIMITS.attemptBytes)}, which is too long for an answer. Your code here is unchanged.`,

@@ -10,6 +10,7 @@ import { announceProgress } from '../site/progress.ts';
 import { drafts, isOwnWork } from '../work/drafts.ts';
 import { originBeforeOpening, ORIGINS } from '../work/versions.ts';
 import { carryWhileHere } from './carry-on-page.ts';
+import { joinChosenFiles } from './chosen-files.ts';
 import { showNote } from './code-view.ts';
 import { copyFromCourse, downloadAll, openDownload } from './downloads.ts';
 import { fromFile } from './incoming.ts';
@@ -124,7 +125,12 @@ export class OwnCode {
 
   /** Does what a button about the visitor's work says. For `open`, they have chosen the files. */
   async manage(action: WorkAction): Promise<void> {
-    if (action === 'open') return this.#openFiles();
+    if (action === 'open') {
+      const field = element<HTMLInputElement>('files');
+      const files = [...(field.files ?? [])];
+      field.value = '';
+      return this.openFiles(files);
+    }
     const sentence = await (action === 'download'
       ? downloadAll()
       : copyFromCourse(action.slice('copy '.length)));
@@ -132,10 +138,10 @@ export class OwnCode {
     tell(sentence);
   }
 
-  async #openFiles(): Promise<void> {
-    const field = element<HTMLInputElement>('files');
-    const files = [...(field.files ?? [])];
-    field.value = '';
+  /** Opens the files that the visitor has chosen or dropped. */
+  async openFiles(chosen: readonly File[]): Promise<void> {
+    const mains = new Set([this.#build.state.exercise, ...exercises].map(({ file }) => file));
+    const files = await joinChosenFiles(chosen, [...mains]);
     const sentences: string[] = [];
     for (const file of files) {
       if (/\.(?:zip|json(?:\.txt)?)$/i.test(file.name)) {

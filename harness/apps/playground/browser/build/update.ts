@@ -27,6 +27,7 @@ import { writeAnswer } from './answer-line.ts';
 import { stepAt, stepPlaces } from './step-places.ts';
 import { writtenSteps } from './scans.ts';
 import { ignoresStub } from './without-steps.ts';
+import { fileAt, joinFiles } from '../../../../teaching/attempt/own-files.ts';
 import { parseLocation } from '../../../../engine/counterexample/failure-facts.ts';
 
 /**
@@ -302,8 +303,8 @@ function record(state: State, report: ThreadMessage): Update {
     case 'unreadable':
       // Code that this browser can't run may be right, so it keeps its score.
       if (report.diagnosis?.isHostsFault)
-        return [{ ...idle, trouble: { ...troubleOf(report), isHostsFault: true } }];
-      return [{ ...idle, trouble: troubleOf(report) }, NO_SCORE];
+        return [{ ...idle, trouble: { ...troubleOf(report, state.text), isHostsFault: true } }];
+      return [{ ...idle, trouble: troubleOf(report, state.text) }, NO_SCORE];
     case 'worker failed':
       return [{ ...idle, trouble: { sentence: report.sentence } }];
     case 'stuck': {
@@ -326,14 +327,29 @@ function record(state: State, report: ThreadMessage): Update {
   }
 }
 
-function troubleOf({
-  sentence,
-  where,
-  diagnosis,
-}: Extract<ThreadMessage, { kind: 'unreadable' }>): CodeProblem {
-  const line = parseLocation(where)?.line ?? '';
-  if (diagnosis?.kind !== 'syntax error') return { sentence, where };
-  return { sentence: `Line ${line} isn't valid yet.`, where, isHalfTyped: true };
+function troubleOf(
+  { sentence, where, diagnosis }: Extract<ThreadMessage, { kind: 'unreadable' }>,
+  text: string,
+): CodeProblem {
+  if (diagnosis?.kind !== 'syntax error') return { sentence: withHeadingAdvice(sentence), where };
+  const { file, line = '' } = parseLocation(where) ?? {};
+  const { name } = fileAt(text, file);
+  return {
+    sentence: `Line ${line}${name && ` of ${name}`} isn't valid yet.`,
+    where,
+    isHalfTyped: true,
+  };
+}
+
+/** The loader says in which folder a missing file belongs, but on the page, a file begins with a heading instead. */
+function withHeadingAdvice(sentence: string): string {
+  return sentence.replaceAll(
+    /(?<=(\S+) isn't there\. )It has to lie beside \S+ in the exercise's folder/g,
+    (_, name: string) => {
+      const heading = joinFiles(['', name].map((each) => ({ name: each, code: '' }))).trim();
+      return `To add it, type the line "${heading}" at the end of your code, and write the file below that line`;
+    },
+  );
 }
 
 function recordOutcome(state: State, outcome: Outcome): Update {

@@ -27,16 +27,17 @@ import {
 } from './state.ts';
 import { currentPage, showTask } from './task/task.ts';
 import { showVerdicts, verdictMark } from './verdicts.ts';
-import { findFunctionLines } from './editor/function-lines.ts';
+import { fileAt, placeOfLine, splitFiles } from '../../../../teaching/attempt/own-files.ts';
+import { findFunctionInFile } from './editor/function-lines.ts';
 import { parseLocation } from '../../../../engine/counterexample/failure-facts.ts';
 
 /** Draws what stays the same as long as an exercise is open. */
 export function showExercise(state: State): void {
-  const { title, file, testFile } = state.exercise;
+  const { title, testFile } = state.exercise;
   showViewing(state);
+  showFileName(state);
   element('build-title').textContent = `${title}: Build`;
   element('linked').textContent = '';
-  element('name').textContent = file;
   element('tests').hidden = testFile === undefined;
 }
 
@@ -48,6 +49,7 @@ export function showState(
 ): void {
   const { exercise, tab } = state;
   const focused = document.activeElement;
+  showFileName(state);
   showTabs(state);
   showTask(state);
   showHeadline(state);
@@ -66,6 +68,12 @@ export function showState(
   showStale(state);
   if (focused instanceof HTMLButtonElement && focused.offsetParent === null)
     restoreFocus(focused, state);
+}
+
+/** Names what the editor has: `paxos.ts`, or `paxos.ts + 2 files`. */
+function showFileName({ exercise: { file }, text }: State): void {
+  const more = splitFiles(text, file).length - 1;
+  element('name').textContent = more === 0 ? file : `${file} + ${more} file${more > 1 ? 's' : ''}`;
 }
 
 /** Moves the focus from a button that has gone to the one that was drawn in its place, or else to the open tab. */
@@ -162,7 +170,7 @@ function showNext(state: State, suspects: readonly RecordedCall[]): void {
       : shownOutcome(state)?.failure?.location;
   // A location without a column is in a check, which the editor doesn't show.
   const buttons = location?.column
-    ? [lineButton(String(location.line), String(location.column))]
+    ? [lineButton(text, fileAt(text, location.file).linesAbove + location.line, location.column)]
     : suspectButtons(text, suspects);
   element('suspect').hidden = buttons.length === 0;
   fill('suspect', [buttons.length > 1 ? html`<span class="quiet">Go to</span>` : '', ...buttons]);
@@ -175,15 +183,19 @@ function showNext(state: State, suspects: readonly RecordedCall[]): void {
 
 /** A button for each function. They all look the same, because any of them may have the mistake. */
 function suspectButtons(text: string, suspects: readonly RecordedCall[]): readonly Html[] {
-  const functions = [...new Map(suspects.map((call) => [call.name, call])).values()];
-  return functions.map(({ name, lines }) => {
+  const functions = [
+    ...new Map(suspects.map((call) => [`${call.file}:${call.name}`, call])).values(),
+  ];
+  return functions.map(({ name, file, lines }) => {
     // The cursor goes to the function's signature, because any line inside would look like the culprit.
-    const line = String(findFunctionLines(text, name)?.firstLine ?? lines[0]?.line ?? 1);
+    const line =
+      findFunctionInFile(text, name, file)?.firstLine ??
+      fileAt(text, file).linesAbove + (lines[0]?.line ?? 1);
     const method = name.split('.').at(-1) ?? name;
     const hasNamesake = functions.some((it) => it.name !== name && it.name.endsWith(`.${method}`));
     const shortName = hasNamesake ? name : method;
-    if (functions.length === 1) return lineButton(line, '1', ` in ${shortName}`);
-    const label = `Go to line ${line} in ${shortName}`;
+    if (functions.length === 1) return lineButton(text, line, 1, ` in ${shortName}`);
+    const label = `Go to ${describeLine(text, line)} in ${shortName}`;
     return html`<button
       type="button"
       data-line="${line}"
@@ -196,8 +208,14 @@ function suspectButtons(text: string, suspects: readonly RecordedCall[]): readon
   });
 }
 
-function lineButton(line: string, column: string, where = ''): Html {
-  const label = `Go to line ${line}${where}`;
+/** Names a line of the editor's text by the number that stands beside it: `line 7 of tally.ts`. */
+function describeLine(text: string, lineInText: number): string {
+  const { name, line } = placeOfLine(text, '', lineInText);
+  return `line ${line}${name && ` of ${name}`}`;
+}
+
+function lineButton(text: string, line: number, column: number, where = ''): Html {
+  const label = `Go to ${describeLine(text, line)}${where}`;
   return html`<button
     type="button"
     class="button primary"

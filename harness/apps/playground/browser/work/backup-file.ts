@@ -2,6 +2,12 @@
 // read. Everything else is in `.kata/browser/`, which they and git ignore: a file for each version, and an index.
 import * as v from 'valibot';
 import { attemptEntries, parseJsonDownload } from '../../../../teaching/attempt/download.ts';
+import {
+  gatherFiles,
+  isOwnName,
+  joinFiles,
+  splitFiles,
+} from '../../../../teaching/attempt/own-files.ts';
 import { savedText } from '../../../../teaching/attempt/saved-text.ts';
 import type { PageExercise } from '../exercise.ts';
 import { EarnedScore } from '../site/points.ts';
@@ -19,6 +25,8 @@ const Index = v.object({
     v.object({
       id: v.string(),
       score: v.optional(EarnedScore),
+      /** The answer's further files, in the editor's order. Without this list, one that nothing imports would be lost. */
+      files: v.optional(readonlyList(v.string())),
       /** In the order of their files. */
       versions: readonlyList(
         v.object({
@@ -49,11 +57,16 @@ export function writeBackup(
   known: readonly FileExercise[],
   date: Date,
 ): Promise<Blob> {
+  const furtherFiles = new Map<string, readonly string[]>();
   const answers = known.flatMap((exercise) => {
     const text = exercises.find(({ id }) => id === exercise.id)?.code;
-    return text === undefined
-      ? []
-      : [[`${folderInClone(exercise)}/${exercise.file}`, text] as const];
+    const files = text === undefined ? [] : splitFiles(text, exercise.file);
+    if (files.length > 1)
+      furtherFiles.set(
+        exercise.id,
+        files.slice(1).map(({ name }) => name),
+      );
+    return files.map(({ name, code }) => [`${folderInClone(exercise)}/${name}`, code] as const);
   });
   const versionFiles = exercises.flatMap(({ id, versions }) =>
     versions.map(({ text }, nth) => [versionPath(id, nth), text] as const),
@@ -62,6 +75,7 @@ export function writeBackup(
     exercises: exercises.map(({ id, score, versions }) => ({
       id,
       score,
+      files: furtherFiles.get(id),
       versions: versions.map(({ origin, time, points }) => ({ origin, time, points })),
     })),
     progress,
@@ -111,11 +125,33 @@ async function readZippedBackup(file: File, known: readonly FileExercise[]): Pro
     });
     exercises.set(id, { id, score, versions: await Promise.all(withTexts) });
   }
-  for (const { id, entry } of attempts) {
-    const code = savedText(await entry.read());
+  for (const { id, file, entry } of attempts) {
+    const folder = entry.name.replaceAll('\\', '/').slice(0, -file.length);
+    const beside = new Map<string, string>();
+    for (const [path, other] of byPath) {
+      const name = path.slice(folder.length).normalize();
+      if (path.startsWith(folder) && isOwnName(name))
+        beside.set(name, savedText(await other.read()));
+    }
+    const listed = index.exercises.find((each) => each.id === id)?.files ?? [];
+    const code = joinAnswer(file, listed, beside);
     exercises.set(id, { id, versions: [], ...exercises.get(id), code });
   }
   return { exercises: [...exercises.values()], progress: index.progress };
+}
+
+/** An answer's text: its own file, those that the index lists, and all that these import. A clone has others, too. */
+function joinAnswer(
+  main: string,
+  listed: readonly string[],
+  folder: ReadonlyMap<string, string>,
+): string {
+  const read = (name: string) => folder.get(name.normalize());
+  const files = [main, ...listed].flatMap((name) => {
+    const code = read(name);
+    return code === undefined ? [] : [{ name, code }];
+  });
+  return joinFiles(gatherFiles({ name: main, code: joinFiles(files) }, read));
 }
 
 const EMPTY_INDEX: Index = { exercises: [], progress: {} };

@@ -7,6 +7,8 @@ import { mergeBackup, takeBackup } from './backup.ts';
 import type { Drafts } from './drafts.ts';
 import { SimulatedBrowser } from './simulated-browser.ts';
 import { ORIGINS } from './versions.ts';
+import { joinFiles } from '../../../../teaching/attempt/own-files.ts';
+import { writeZip } from '../../../../teaching/attempt/zip.ts';
 import { savedText } from '../../../../teaching/attempt/saved-text.ts';
 
 afterEach(() => void vi.unstubAllGlobals());
@@ -152,5 +154,28 @@ describe('a download', () => {
       ],
     ] as const)
       await expect(read(damaged)).rejects.toThrow(cause);
+  });
+});
+
+describe('an answer in several files', () => {
+  const main = { name: clock.file, code: "import './time.ts';\n" };
+  const time = { name: 'time.ts', code: 'export {};\n' };
+  const notes = { name: 'notes.ts', code: '// Nothing imports this.' };
+
+  test('comes back as it was, with a file that nothing imports', async () => {
+    const drafts = new SimulatedBrowser().openTab();
+    const text = joinFiles([main, notes, time]);
+    await drafts.type(clock, text, clock.stub);
+    const bytes = await download(drafts);
+    expect(String((await unzip(bytes))[ANSWER])).toBe(main.code);
+    expect((await openElsewhere(bytes)).textOf(clock)).toBe(text);
+  });
+
+  test('takes only the imported files from a zipped clone', async () => {
+    const clone = await writeZip(
+      [main, notes, time].map(({ name, code }) => [`kata/exercises/${clock.id}/${name}`, code]),
+    );
+    const drafts = await openElsewhere(Buffer.from(await clone.arrayBuffer()));
+    expect(drafts.textOf(clock)).toBe(joinFiles([main, time]));
   });
 });

@@ -4,7 +4,7 @@ import { typescriptLanguage } from '@codemirror/lang-javascript';
 import { bracketMatching, indentOnInput, syntaxHighlighting } from '@codemirror/language';
 import { openSearchPanel, search, searchKeymap } from '@codemirror/search';
 import { type Extension, Prec } from '@codemirror/state';
-import { drawSelection, EditorView, gutters, keymap, lineNumbers } from '@codemirror/view';
+import { drawSelection, EditorView, gutters, keymap, ViewPlugin } from '@codemirror/view';
 import { classHighlighter } from '@lezer/highlight';
 import type { CompilerError } from '../../../../../teaching/attempt/type-errors.ts';
 import type { RecordedCall } from '../../../../../engine/counterexample/code-listing/recording.ts';
@@ -14,7 +14,8 @@ import type { SolvedExercise, StepComparison } from '../task/comparison.ts';
 import { completion, isInMember } from './completion.ts';
 import { descriptions } from './descriptions.ts';
 import { scrollToLines, scrollToTop, updateSteadily } from './editor-scroll.ts';
-import { findCallLines, litLines, setLitCalls } from './lit-lines.ts';
+import { fileHeadings } from './file-headings.ts';
+import { findCallLines, litLines, setLitCalls, withEditorLines } from './lit-lines.ts';
 import { drawMarkedFunctions, markedFunctions, setMarkedFunctions } from './marked-step.ts';
 import { isOpening, ShownText } from './shown-text.ts';
 import { setComparedStep, solutionLines } from './solution-lines.ts';
@@ -55,6 +56,7 @@ export class Editor {
     dispatchTransactions: updateSteadily,
   });
   readonly #listener: EditorListener;
+  readonly #types: Types | undefined;
   readonly #typeSupport: Extension;
   readonly text = new ShownText(this.#view, drafts, (file, isReadOnly) =>
     this.#prepare(file, isReadOnly),
@@ -69,6 +71,7 @@ export class Editor {
           underlines(types, (errors) => listener.checked?.(errors)),
         ]
       : [];
+    this.#types = types;
     this.#listener = listener;
   }
 
@@ -109,9 +112,14 @@ export class Editor {
       EditorView.editable.of(!isReadOnly),
       search({ top: true }),
       this.#typeSupport,
+      // A plugin starts again whenever this file's state comes back into the editor.
+      ViewPlugin.define(() => {
+        void this.#types?.ask('nameMainFile', file);
+        return {};
+      }),
       typescriptLanguage,
       syntaxHighlighting(classHighlighter),
-      lineNumbers(),
+      fileHeadings(file),
       gutters({ fixed: false }),
       drawSelection(),
       marks,
@@ -177,7 +185,8 @@ export class Editor {
     const view = this.#view;
     const { state } = view;
     const fitting = calls.filter(
-      ({ lines }) => (lines.at(-1)?.line ?? Infinity) <= state.doc.lines,
+      (call) =>
+        (withEditorLines(call, state.doc).lines.at(-1)?.line ?? Infinity) <= state.doc.lines,
     );
     const lit = state.field(litLines)?.calls ?? [];
     if (lit.length === fitting.length && lit.every((call, i) => call === fitting[i])) return;

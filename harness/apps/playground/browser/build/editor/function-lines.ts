@@ -1,4 +1,5 @@
 // Finds a function's lines in the editor's text, which may be half-typed.
+import { fileAt } from '../../../../../teaching/attempt/own-files.ts';
 import { isTooOdd } from '../../../../../teaching/attempt/steps.ts';
 import { outlineOf } from '../scans.ts';
 
@@ -23,6 +24,17 @@ export function findFunctionLines(text: string, qualified: string): LineSpan | u
   const end = lines.findIndex((line, i) => i > first && outside.test(line));
   if (end < 0) return { firstLine: first + 1, lastLine: lines.length };
   return { firstLine: first + 1, lastLine: lines[end]![indent] === '}' ? end + 1 : end };
+}
+
+/** Finds a function in one of the text's files, because another may have one of the same name. */
+export function findFunctionInFile(
+  text: string,
+  name: string,
+  file?: string,
+): LineSpan | undefined {
+  const { code, linesAbove } = fileAt(text, file);
+  const span = findFunctionLines(code, name);
+  return span && { firstLine: linesAbove + span.firstLine, lastLine: linesAbove + span.lastLine };
 }
 
 const SIGNATURE = /^\s*(?:(?:export|function|override|private) )*(\w+)[(<][^;]*$/;

@@ -6,9 +6,10 @@ import type {
   AnnotatedLine,
   RecordedCall,
 } from '../../../../../engine/counterexample/code-listing/recording.ts';
+import { fileAt } from '../../../../../teaching/attempt/own-files.ts';
 import { html, type Html } from '../../../../../web/html.ts';
 import { markLine, markSpan, putBelow, putBeside, putHeader } from './editor-marks.ts';
-import { findFunctionLines, type LineSpan, listLineNumbers } from './function-lines.ts';
+import { findFunctionInFile, type LineSpan, listLineNumbers } from './function-lines.ts';
 import { findOutcome, placeValues, splitOutside } from './line-values.ts';
 
 interface LitCalls {
@@ -35,20 +36,33 @@ export const litLines = StateField.define<LitCalls | undefined>({
 });
 
 /** The lines of a call's function. A nested function has no declaration, so it only has those that ran. */
-export function findCallLines({ name, lines }: RecordedCall, doc: Text): LineSpan {
+export function findCallLines(call: RecordedCall, doc: Text): LineSpan {
+  const { lines } = withEditorLines(call, doc);
   const ran = { firstLine: lines[0]?.line ?? 1, lastLine: lines.at(-1)?.line ?? 1 };
-  const span = findFunctionLines(doc.toString(), name);
+  const span = findFunctionInFile(doc.toString(), call.name, call.file);
   return span && span.firstLine <= ran.firstLine && ran.lastLine <= span.lastLine ? span : ran;
+}
+
+/** A recording counts the lines of each file, and the editor those of its whole text. */
+export function withEditorLines(call: RecordedCall, doc: Text): RecordedCall {
+  if (call.file === undefined) return call;
+  const { linesAbove } = fileAt(doc.toString(), call.file);
+  return { ...call, lines: call.lines.map((it) => ({ ...it, line: linesAbove + it.line })) };
 }
 
 function drawCalls(calls: readonly RecordedCall[], openLine: number | undefined, doc: Text) {
   // Two calls of a function would read as one, so only the first is shown.
-  const shown = calls.filter((call) => call === calls.find(({ name }) => name === call.name));
-  const ran = new Set(shown.flatMap(({ lines }) => lines.map(({ line }) => line)));
-  const marks = shown.flatMap((call) => {
+  const shown = calls.filter(
+    (call) => call === calls.find(({ name, file }) => name === call.name && file === call.file),
+  );
+  const ran = new Set(
+    shown.flatMap((call) => withEditorLines(call, doc).lines.map(({ line }) => line)),
+  );
+  const marks = shown.flatMap((recorded) => {
+    const call = withEditorLines(recorded, doc);
     const title = describeCall(call);
     const values = call.lines.flatMap((line) => drawLine(line, line.line === openLine, doc));
-    const span = findCallLines(call, doc);
+    const span = findCallLines(recorded, doc);
     const skipped = listLineNumbers(span)
       .filter((line) => line > span.firstLine && !ran.has(line))
       .filter((line) => beginsStatement(doc, line, call))
