@@ -33,10 +33,10 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
     const unzipped = await unzip(readFileSync(await download.path()));
     for (const [name, text] of files)
       expect(String(unzipped[`${findExercise('05').folder}/${name}`])).toBe(text);
+  });
 
-    await tab.locator('.cm-content').focus();
-    await tab.page.keyboard.press('ControlOrMeta+Home');
-    await tab.page.keyboard.insertText("import './tally.ts';\n");
+  test("an import of a file that isn't there says how to add it", async () => {
+    await tab.followLink('05', { code: "import './tally.ts';\n" });
     await tab.shows('#told', 'type the line "// ==== Imported file: tally.ts"');
   });
 });
