@@ -20,7 +20,10 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
     const line = acceptor.split('\n').findIndex((it) => it.includes('JSON.parse')) + 1;
     const code = joinFiles([...files].map(([name, text]) => ({ name, code: text })));
     await tab.followLink('05', { code });
+    await tab.shows('.cm-line.ran', 'JSON.parse');
     await tab.button('Make it mine').click();
+    await tab.shows('#build:not([data-viewing])');
+    await tab.shows('.cm-line.ran', 'JSON.parse');
     await tab.button(`Go to line ${line} of acceptor.ts`).click();
     await tab.shows('.file-heading', 'acceptor.ts');
     const cursorLine = 'getSelection().anchorNode.parentElement.closest(".cm-line").textContent';
