@@ -38,6 +38,12 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
       expect(String(unzipped[`${findExercise('05').folder}/${name}`])).toBe(text);
   });
 
+  test.for(['05', '22'] as const)('a link to %s in three files gets all points', async (number) => {
+    const files = [...splitSolution(number)].map(([name, code]) => ({ name, code }));
+    await tab.followLink(number, { code: joinFiles(files) });
+    await tab.shows('#build', '100 of 100');
+  });
+
   test("an import of a file that isn't there says how to add it", async () => {
     await tab.followLink('05', { code: "import './tally.ts';\n" });
     await tab.shows('#told', 'type the line "// ==== Imported file: tally.ts"');
