@@ -111,8 +111,9 @@ function readExport(file: AttemptFile, exported: Values, name: string): unknown 
   }
 }
 
+/** It has the tag of a real module, by which a stack tells a call of its functions from that of a method. */
 function objectWith(getters: Getters): Values {
-  const object = Object.create(null) as Values;
+  const object = Object.create(null, { [Symbol.toStringTag]: { value: 'Module' } }) as Values;
   for (const [name, get] of getters) Object.defineProperty(object, name, { get, enumerable: true });
   return object;
 }
