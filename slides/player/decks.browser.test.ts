@@ -582,6 +582,7 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
           join(ROOT, like, exercise, `${exercise.slice(3)}.ts`),
           join(mine, exercise, 'server.ts'),
         );
+      await page.evaluate('scene.remove()');
       await show('raft-split-vote');
       await page.evaluate('void (globalThis.again = nextRun(scene))');
       saveServer('exercises');
