@@ -41,7 +41,7 @@ export async function attemptsFolder(from: string, workingFolder: string): Promi
   if (download !== undefined) return unpack(download);
   const place = locatePath(path);
   if (place !== undefined && place.folder === undefined)
-    return folderFor(path, [[place.exercise, path]]);
+    return folderFor(path, [[place.exercise, place.exercise.file, path]]);
   if (place?.folder !== undefined) {
     // Any other path below an exercise's folder would stand for a file that wasn't named.
     const own = join(place.folder, place.exercise.id);
@@ -142,31 +142,31 @@ function visibleNamesIn(folder: string): readonly string[] {
   return readdirSync(folder).filter((name) => !name.startsWith('.'));
 }
 
-/** One of an answer's files. The exercise's own comes right before those that it imports. */
-type LooseAttempt = readonly [Exercise, path: string];
+/** One of an answer's files, with the name that it needs in its exercise's folder. */
+type LooseFile = readonly [Exercise, name: string, path: string];
 
 /** @throws UserError unless the folder has nothing but answers' files, since anything else may be another person's */
-function looseAttemptsIn(folder: string): readonly LooseAttempt[] {
+function looseAttemptsIn(folder: string): readonly LooseFile[] {
   const names = visibleNamesIn(folder);
   const sent = exercises().filter(({ file }) => names.includes(file));
   if (sent[0] === undefined)
     throw new UserError(`${folder} doesn't have any exercises in it.`, nextCommand());
   const files = sent.flatMap((each) => {
     const path = join(folder, each.file);
-    return [path, ...importedPaths(path, true).values()].map((it) => [each, it] as const);
+    const paths = [[each.file, path] as const, ...importedPaths(path, true)];
+    return paths.map((named): LooseFile => [each, ...named]);
   });
-  if (new Set(files.map(([, path]) => path)).size === names.length) return files;
+  if (new Set(files.map(([, , path]) => path)).size === names.length) return files;
   throw new UserError(
     `${folder} has other files too, so name the one that you mean.`,
     `npm test -- --from ${formatPath(join(folder, sent[0].file))}`,
   );
 }
 
-function folderFor(source: string, attempts: readonly LooseAttempt[]): string {
-  const copies = attempts.map(([{ id, file }, original], nth) => {
+function folderFor(source: string, files: readonly LooseFile[]): string {
+  const copies = files.map(([{ id }, name, original]) => {
     const content = reading(original, () => readFileSync(original));
-    const isImported = attempts[nth - 1]?.[0].id === id;
-    return { path: join(id, isImported ? basename(original) : file), content, original };
+    return { path: join(id, name), content, original };
   });
   return copyAttempts(source, copies);
 }

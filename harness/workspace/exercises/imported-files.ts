@@ -48,9 +48,14 @@ export function readOwnFiles(
   return { files, paths, unread };
 }
 
+/** An exercise's file as it's saved, with those that it imports. If it can't be read, its text is empty. */
+export function readSavedFiles(path: string, mayImport?: boolean): FilesOnDisk {
+  return readOwnFiles(path, tryToGet(() => savedText(readFileSync(path))) ?? '', mayImport);
+}
+
 /** The paths of the files that an exercise's file imports, by their names. None if it can't be read. */
 export function importedPaths(path: string, mayImport?: boolean): ReadonlyMap<string, string> {
-  return readOwnFiles(path, tryToGet(() => savedText(readFileSync(path))) ?? '', mayImport).paths;
+  return readSavedFiles(path, mayImport).paths;
 }
 
 /** The files that an exercise's file imports, exactly as they're saved, by their names. */
