@@ -1,0 +1,15 @@
+// The lessons whose subject sets a deadline, so that one of the habits of rewrites.ts may cost points there.
+import type { Rewrite } from './rewrites.ts';
+
+/** A rule of a lesson that leaves a process less time than docs/process.md does. */
+export interface Deadline {
+  /** The exercise's number. */
+  readonly exercise: string;
+  /** The words in which its lesson states the rule. */
+  readonly lesson: string;
+  readonly rewrites: readonly Rewrite['name'][];
+  /** The guarantees that these rewrites may fail. */
+  readonly guarantees: readonly string[];
+}
+
+export const DEADLINES: readonly Deadline[] = [];
