@@ -8,8 +8,8 @@ import { failureFactsOf } from '../../engine/counterexample/failure-facts.ts';
 /**
  * Revokes the pass or the points of a guarantee in these cases, and returns all other outcomes as the same objects:
  *
- * - It's violated if its invariant broke in another guarantee's run, or in the follow-up search (`consequence`) for
- *   one.
+ * - It's violated if its invariant broke in another guarantee's run, or if that has a counterexample for it
+ *   (`consequence`).
  * - It's not decided if one of its premises (`restsOn`) is violated or stuck.
  * - It's not decided if a premise that all other guarantees share fails to pass, for whatever reason.
  * - It loses its partial credit if one of its premises earns nothing.
@@ -44,8 +44,6 @@ export function reconcileOutcomes(
       ...withFollowUp.consequence,
       verdict: 'violated',
       points: partialCreditOf(outcome),
-      isViolation: true,
-      isUnsafe: true,
     } as Outcome;
   });
   const isViolated = ({ verdict, isViolation, isStuck, shownBy }: Outcome) =>

@@ -10,13 +10,14 @@ export class StubPeer<Message = unknown> extends Process<Message> {
   }
 }
 
-/** Makes a stub peer send a message. It arrives when the world runs. */
+/** Makes a stub peer send a message. It arrives when the world runs. A protocol's run first checks its `causes`. */
 export function says<P extends Process<never>>(
-  world: Simulation<P>,
+  world: Simulation<P> & { requireCause?(from: ProcessId, to: ProcessId, message: never): void },
   from: ProcessId,
   to: ProcessId,
   message: { readonly type: string; readonly [field: string]: unknown },
 ): void {
+  world.requireCause?.(from, to, message as never);
   world.call(from, `sends ${message.type}`, (process) => {
     if (process instanceof StubPeer) process.say(to, message);
   });

@@ -231,3 +231,11 @@ function stamped<M extends Typed>(
   if (peer !== undefined && fields && 'at' in fields) fact['ownAt'] = fields.at;
   return fact as unknown as Fact<M>;
 }
+
+/** Each function gets a message that a stub peer is about to send, with its sender (`by`) and its receiver (`peer`). */
+export type Causes<M extends Typed, S> = {
+  readonly [Type in M['type']]?: (
+    message: Extract<M, { type: Type }> & { readonly by: ProcessId; readonly peer: ProcessId },
+    history: History<M, S>,
+  ) => unknown;
+};

@@ -1,6 +1,6 @@
 // Plays single rows of a schedule for `Protocol` (protocol.ts): it finds a row's verb with grammar.ts, and calls that
 // verb's `play`. A row that can't happen is treated in two ways. In a table that an author has drawn, it fails the
-// check. In a generated schedule, it's skipped.
+// check, unless the run has left its script (scope.ts). In a generated schedule, it's skipped.
 import { checkUnusedResult } from '../../../engine/faulty-checks/results.ts';
 import { noteSlip, refuseSlip } from '../../../engine/faulty-checks/slips.ts';
 import { usage } from '../../../engine/faulty-checks/usage.ts';
@@ -15,7 +15,7 @@ import type { AnyRow } from './generated-rows.ts';
 import { type Grammar, grammarOf, type ParsedRow } from './grammar.ts';
 import type { Typed } from './history.ts';
 import type { Run } from './run.ts';
-import { Impossible, type PlayedRow } from './verbs.ts';
+import { Impossible, type PlayedRow, Uncaused } from './verbs.ts';
 
 /** Checks the words of rows, drawn or generated, and plays each with its verb. */
 export class Interpreter<M extends Typed, S, C> {
@@ -68,6 +68,11 @@ export class Interpreter<M extends Typed, S, C> {
       if (usage) declareDrawnRow(usage, parsed.verb, deed, isOn);
       return isOn;
     } catch (error) {
+      if (error instanceof Uncaused) {
+        if (usage) declareDrawnRow(usage, parsed.verb, deed, false);
+        return (run.scope.hasLeftTheScript = true);
+      }
+      if (isLeftOut(error, run)) return false;
       if (!(error instanceof Impossible)) throw error;
       if (usage && this.#definition.isExcused) declareDrawnRow(usage, parsed.verb, deed, false);
       if (this.#definition.isExcused?.(run)) return false;
@@ -96,7 +101,8 @@ export class Interpreter<M extends Typed, S, C> {
         goesOn(parsed, parsed.play(run.settle().beginRow(), this.#rowFor(run, parsed, answers)));
       } catch (error) {
         const isStuck = error instanceof Broken && error.objection.kind === 'stuck';
-        if (!(error instanceof Impossible || (isStuck && skipsStuck))) throw error;
+        const isSkipped = error instanceof Impossible || (isStuck && skipsStuck);
+        if (!isSkipped && !isLeftOut(error, run)) throw error;
         isPlayed = false;
       }
       run.settle();
@@ -168,6 +174,23 @@ export class Interpreter<M extends Typed, S, C> {
     const { processes, clients } = this.#definition.cluster(size, rows, columns);
     return Object.keys({ ...processes, ...clients });
   }
+}
+
+/**
+ * Whether a row has only failed for a reason that its run doesn't judge: a rule that's left out, or an expectation that
+ * relies on one.
+ */
+function isLeftOut<M extends Typed, S, C>(error: unknown, run: Run<M, S, C>): boolean {
+  const { scope } = run;
+  const { name, kind } = error instanceof Broken ? error.objection : {};
+  if (name !== undefined) {
+    if (!scope.judges(name)) scope.leaveOut(name);
+    return !scope.judges(name);
+  }
+  if (!(error instanceof Impossible || kind === 'wrong' || kind === 'stuck')) return false;
+  // The step that has spoilt the row may not have been judged yet.
+  if (scope.isNarrowed && !scope.hasLeftTheScript) run.settle();
+  return scope.hasLeftTheScript;
 }
 
 /** Whether a table goes on after a verb has returned this. */

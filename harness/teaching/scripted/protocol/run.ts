@@ -8,11 +8,13 @@ import { show } from '../../../engine/simulator/show.ts';
 import { Simulation } from '../../../engine/simulator/simulation.ts';
 import type { Timer } from '../../../engine/simulator/timers.ts';
 import { usage } from '../../../engine/faulty-checks/usage.ts';
+import type { Scope } from '../scope.ts';
 import { fails } from '../blame.ts';
 import { type ShowDisk, failCheck } from '../invariants.ts';
 import { leap } from '../leap.ts';
 import { inValues, VALUES } from '../values.ts';
 import {
+  type Causes,
   type Fact,
   type FactJudge,
   factIn,
@@ -23,6 +25,7 @@ import {
 } from './history.ts';
 import { Waits } from './interruptions.ts';
 import { remarkOnLateTimer } from './late-timers.ts';
+import { Uncaused } from './verbs.ts';
 import { violationOfRule } from './violation-of-rule.ts';
 
 /** A cell that any answer satisfies. */
@@ -38,6 +41,8 @@ interface Rules<M extends Typed, S, C> {
   readonly context: (run: Run<M, S>) => C;
   readonly onSettle: (() => void) | undefined;
   readonly showDisk: ShowDisk | undefined;
+  readonly causes: Causes<M, S> | undefined;
+  readonly scope: Scope;
   readonly judge: FactJudge<M, S>;
   readonly rules: readonly Rule<M, S>[];
   readonly obligations: readonly Rule<M, S>[];
@@ -49,6 +54,8 @@ interface Rules<M extends Typed, S, C> {
 export class Run<M extends Typed, S = unknown, C = unknown> extends Simulation {
   /** What the definition's `context` has made for this run. */
   readonly context: C;
+  /** The rules that judge this run. A monitor in the `context` should ask it, too. */
+  readonly scope: Scope;
   /** The values behind x, y and z. */
   readonly values = { ...VALUES[0] };
   readonly latencyMs: SimulationOptions<never>['latencyMs'];
@@ -80,6 +87,7 @@ export class Run<M extends Typed, S = unknown, C = unknown> extends Simulation {
     super(options);
     this.latencyMs = options.latencyMs;
     this.#rules = rules;
+    this.scope = rules.scope;
     this.hold().boot();
     this.context = rules.context(this);
   }
@@ -101,6 +109,13 @@ export class Run<M extends Typed, S = unknown, C = unknown> extends Simulation {
 
   isUp(id: ProcessId): boolean {
     return this.machine(id).up;
+  }
+
+  /** Skips the current row, unless a right process in the place of the stub peer `by` could send this message now. */
+  requireCause(by: ProcessId, peer: ProcessId, message: M): void {
+    const isCaused = this.#rules.causes?.[message.type as M['type']];
+    if (isCaused && !isCaused({ ...message, by, peer } as never, this.history))
+      throw new Uncaused(`nothing has happened that makes ${by} send ${message.type}`);
   }
 
   /** One leap of a long absence. The timers that the definition names as scripted go on waiting. */
@@ -208,6 +223,10 @@ export class Run<M extends Typed, S = unknown, C = unknown> extends Simulation {
           violationOfRule(obligation, reason, this.history, this.history.state);
         const hasCrashed = () => this.machine(fact.by).crashed > fact.index;
         if (this.until(() => hasCrashed() || !owed()) || this.waits.isSkipping) continue;
+        if (!this.scope.judges(obligation.name)) {
+          this.scope.leaveOut(obligation.name);
+          continue;
+        }
         const debt = owed();
         const [sentence, ...shownBy]: NonNullable<ReturnType<Rule<M, S>>> = debt ?? [''];
         // Several facts may lead to one obligation, as the replies of a majority do. Waiting is right after the first
@@ -291,7 +310,9 @@ export class Run<M extends Typed, S = unknown, C = unknown> extends Simulation {
       const next = this.#rules.judge(fact, history, this.trace);
       for (const rule of this.#rules.rules) {
         const found = violationOfRule(rule, fact, history, next, this.trace);
-        objection ??= found && [{ rule: rule.name }, found, fact];
+        if (!found) continue;
+        if (this.scope.judges(rule.name)) objection ??= [{ rule: rule.name }, found, fact];
+        else this.scope.leaveOut(rule.name);
       }
       history.add(fact, next);
       if (this.#rules.obligations.length > 0) this.#unsettled.push(fact);

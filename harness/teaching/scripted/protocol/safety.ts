@@ -9,6 +9,7 @@ import type { ProcessId } from '../../../engine/simulator/process.ts';
 import { settings } from '../../../engine/simulator/run-settings.ts';
 import { show } from '../../../engine/simulator/show.ts';
 import type { Trace } from '../../../engine/simulator/trace.ts';
+import { Scope } from '../scope.ts';
 import { type Happened, failCheck } from '../invariants.ts';
 import { declareRule } from './declared.ts';
 import type { ProtocolDefinition } from './definition.ts';
@@ -67,10 +68,12 @@ export class Safety<M extends Typed, Name extends string, S> {
    * `Broken` at the first violation. Otherwise it returns the protocol's state after the fact, which the caller adds to
    * the history together with the fact.
    *
+   * @param scope hears of a violation that it doesn't judge, and then nothing is thrown
    * @param wrap replaces each invariant with a function that calls it, as `stateMonitor` does to watch what it reads
    */
   judgeBy(
     names = this.#names,
+    scope = new Scope(),
     wrap?: (name: Name, invariant: Rule<M, S>) => Rule<M, S>,
   ): FactJudge<M, S> {
     const { state, invariants, rules, showDisk = show } = this.#definition;
@@ -88,6 +91,10 @@ export class Safety<M extends Typed, Name extends string, S> {
         if (onlyInvariant !== undefined && onlyInvariant !== name) continue;
         const violation = violationOfRule(invariant, fact, history, next, trace, name);
         if (!violation) continue;
+        if (!scope.judges(name)) {
+          scope.leaveOut(name);
+          continue;
+        }
         // An invariant that's also listed among the `rules` is reported as a broken rule, and not as unsafe.
         const broken = rules?.includes(invariants[name]) ? { rule: name } : name;
         failCheck(broken, violation, fact, trace, showDisk);
@@ -100,10 +107,10 @@ export class Safety<M extends Typed, Name extends string, S> {
    * Returns a function that judges a trace which may still grow, by all invariants or `only` some. Each call judges the
    * events that were added since the last call, and returns the history so far. It throws `Broken` at a violation.
    */
-  following(trace: Trace, members: readonly ProcessId[], only?: readonly Name[]) {
+  following(trace: Trace, members: readonly ProcessId[], only?: readonly Name[], scope?: Scope) {
     const { messages, observes } = this.#definition;
     const history = this.emptyHistory(members);
-    const judge = this.judgeBy(only);
+    const judge = this.judgeBy(only, scope);
     let judged = 0;
     return (): History<M, S> => {
       for (const { events } = trace; judged < events.length;) {
@@ -126,7 +133,7 @@ export class Safety<M extends Typed, Name extends string, S> {
     const { messages, observes } = this.#definition;
     const store = { byType: new NoFacts(), before: [], state: undefined as S };
     const history = new History<M, S>(members, undefined, store);
-    const judge = this.judgeBy(names, (name, invariant) => (fact, _, next, trace) => {
+    const judge = this.judgeBy(names, undefined, (name, invariant) => (fact, _, next, trace) => {
       store.byType.wasRead = false;
       const violation = violationOfRule(invariant, fact, history, next, trace, name);
       if (!violation && store.byType.wasRead)

@@ -108,3 +108,6 @@ export class Impossible {
     this.why = why;
   }
 }
+
+/** Thrown if a stub peer would send a message whose cause never happened. Even a drawn table skips such a row. */
+export class Uncaused extends Impossible {}
