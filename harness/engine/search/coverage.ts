@@ -66,7 +66,7 @@ export class Coverage {
     const few = times === 0 ? 'none' : `only ${times}`;
     return withoutRun(
       'not decided',
-      `nothing broke, but the runs hardly tested this guarantee. In ${few} of ${this.#runs} runs ${name}, and that has to happen in at least ${needed}.`,
+      `nothing broke, but the runs hardly tested this guarantee. In ${few} of ${this.#runs} runs ${name}, and that has to happen in at least ${needed}. Your code seldom gets that far, so look for a step in which it waits, refuses or gives up without need.`,
     );
   }
 

@@ -34,6 +34,29 @@ export function whatWasTried(
   return `${all ? 'all' : 'the first'} ${count(states)} states${where}, with ${list(phrases)}.${never}`;
 }
 
+/** Why a model check may not have reached one of its situations, and what the code's author can change. */
+export function whyUnreached(
+  isCutShort: boolean,
+  models: readonly Budgets[],
+  timers: FiredTimers,
+): string {
+  const most = Math.max(...models.map((each) => limitsOf(each).timeouts));
+  const names = [...timers.keys()].slice(0, MAX_NAMED_TIMERS).map((name) => `'${name}'`);
+  const reasons = [
+    isCutShort &&
+      'Your code has too many states to try them all, so remove any field that only counts or records what happened.',
+    names.length > 0 &&
+      most < Infinity &&
+      `A run here has ${most === 0 ? 'no' : `at most ${most}`} timeout${most > 1 ? 's' : ''}, so check whether your code needs more of ${list(names)} to get that far.`,
+  ].filter(Boolean);
+  return (
+    reasons.join(' ') ||
+    'Your code never gets that far, so look for a step in which it refuses or stays silent.'
+  );
+}
+
+const MAX_NAMED_TIMERS = 3;
+
 const BUDGET_NOUNS = [
   ['loses', 'lost message', 'lost messages'],
   ['crashes', 'crash', 'crashes'],

@@ -58,7 +58,7 @@ export function reconcileOutcomes(
     if (!passes(outcome) || premise === undefined) return outcome;
     const how = premise.isStuck ? 'is stuck' : 'is violated';
     const fails = premise.verdict === 'violated' ? how : "doesn't hold";
-    const sentence = `no run broke it, but it rests on ${premise.id}, which ${fails}.`;
+    const sentence = `no run broke it, but it rests on ${premise.id}, which ${fails}. Mend that first.`;
     return revokePass(outcome, premise, 'not decided', sentence);
   });
   return revokePartialCredit(afterPremises);
