@@ -77,6 +77,7 @@ function staleTally({ calls, main, events }: CallEvidence): Omission | undefined
   const nth = local.findIndex((call) => !isReply(call) && sends(call));
   const opener = local[nth];
   if (opener === undefined) return undefined;
+  const isQueue = (field: string) => local.some((call) => takesFrom(call, field));
   const isStale = (field: string, counter: FunctionCall) => {
     const writers = local
       .slice(local.indexOf(counter) + 1)
@@ -90,7 +91,7 @@ function staleTally({ calls, main, events }: CallEvidence): Omission | undefined
     return sinceReset.some((call) => call.site === counter.site && local.indexOf(call) > nth);
   };
   for (const counter of local.slice(0, nth).filter(isReply)) {
-    const field = talliesOf(counter).find((each) => isStale(each, counter));
+    const field = talliesOf(counter).find((each) => !isQueue(each) && isStale(each, counter));
     if (field === undefined) continue;
     // An operation may have several rounds, and a tally belongs to the one that asked for its replies.
     const [asker = opener] = makersOf(findRequest(counter, events), local.slice(0, nth + 1));
@@ -122,6 +123,13 @@ function resets({ statements }: FunctionCall, field: string): boolean {
     ([{ text }, { values }]) =>
       [' = ', '.clear(', '.length = '].some((how) => text.includes(field + how)) &&
       [...values.keys()].some(({ role }) => role === 'sets'),
+  );
+}
+
+/** Whether a call took items out of a field, as from an inbox. A tally only grows until it's reset. */
+function takesFrom({ statements }: FunctionCall, field: string): boolean {
+  return [...statements.keys()].some(({ text }) =>
+    ['.splice(', '.shift(', '.pop('].some((how) => text.includes(field + how)),
   );
 }
 
