@@ -5,7 +5,7 @@ import { GRACE_MS } from '../../teaching/scripted/protocol/run.ts';
 /** A habit that a process can have without any harm. */
 export interface Rewrite {
   readonly name: 'inbox' | 'slow inbox' | 'outbox' | 'late flush';
-  /** The members that give the class `Deferring` this habit. They may call `later`, and have to define `catchUp`. */
+  /** The members that give the class `Deferring` this habit. They may call `later`, and have to define `doDeferredWork`. */
   readonly members: string;
   /** The length of its timer. */
   readonly ms: number;
@@ -17,7 +17,7 @@ const INBOX = `
     this.inbox.push([message, from]);
     this.later();
   }
-  catchUp() {
+  doDeferredWork() {
     for (const [message, from] of this.inbox.splice(0)) this.receiveNow(message, from);
   }`;
 
@@ -41,13 +41,16 @@ const OUTBOX = `${SENDING}
   send(to: string, message: M) {
     this.hold(to, message);
   }
-  catchUp() {
+  doDeferredWork() {
     this.sendHeld();
   }`;
 
-// A constructor flushes at once, because it only writes the disk with which a test begins.
+// A constructor flushes at once, because it only writes the disk with which a test begins. A flush also puts the writes
+// to two files in order, such as a snapshot and the cut of its log, so it can't wait beyond a write to another file.
 const LATE_FLUSH = `${SENDING}
   hasStarted = false;
+  unflushedKey: string | undefined;
+  owesFlush = false;
   start() {
     this.hasStarted = true;
     this.startNow();
@@ -59,9 +62,18 @@ const LATE_FLUSH = `${SENDING}
     if (this.isWaiting) this.hold(to, message);
     else super.send(to, message);
   }
-  catchUp() {
-    super.disk.flush();
+  doDeferredWork() {
+    this.flushNow();
     this.sendHeld();
+  }
+  flushNow() {
+    super.disk.flush();
+    this.unflushedKey = undefined;
+    this.owesFlush = false;
+  }
+  willWrite(key: string) {
+    if (this.owesFlush && key !== this.unflushedKey) this.flushNow();
+    this.unflushedKey = (this.unflushedKey ?? key) === key ? key : 'several';
   }`;
 
 export const REWRITES: readonly Rewrite[] = [
@@ -78,7 +90,8 @@ export function rewritten(code: string, { name, members, ms }: Rewrite): string 
   if (first < 0) return undefined;
   if (members === INBOX && !/^ {2}(override )?receive\(\w/m.test(code)) return undefined;
   if (members === LATE_FLUSH && !code.includes('this.disk')) return undefined;
-  const timer = name.split(' ').at(-1);
+  // The answer may have a timer 'flush' of its own.
+  const timer = name.replace('slow ', '');
   const base = `
 abstract class Deferring<M = unknown> extends Process<M> {
   isWaiting = false;
@@ -92,7 +105,7 @@ abstract class Deferring<M = unknown> extends Process<M> {
   timeout(timer: string) {
     if (timer !== '${timer}') return this.timeoutNow(timer);
     this.isWaiting = false;
-    this.catchUp();
+    this.doDeferredWork();
   }
   startNow() {}
   receiveNow(message: M, from: string) {}
@@ -121,14 +134,17 @@ class LateDisk {
     return this.disk.read(key);
   }
   write(key: string, value: unknown) {
+    this.owner.willWrite(key);
     this.disk.write(key, value);
   }
   append(key: string, text: string) {
+    this.owner.willWrite(key);
     this.disk.append(key, text);
   }
   flush() {
-    if (this.owner.hasStarted) this.owner.later();
-    else this.disk.flush();
+    if (!this.owner.hasStarted) return this.owner.flushNow();
+    this.owner.owesFlush = true;
+    this.owner.later();
   }
 }`;
 
