@@ -47,6 +47,7 @@ const OUTBOX = `${SENDING}
 
 // A constructor flushes at once, because it only writes the disk with which a test begins. A flush also puts the writes
 // to two files in order, such as a snapshot and the cut of its log, so it can't wait beyond a write to another file.
+// Nor can it wait beyond a note, which may tell the outside world what has been saved, and can't be held like a message.
 const LATE_FLUSH = `${SENDING}
   hasStarted = false;
   unflushedKey: string | undefined;
@@ -61,6 +62,10 @@ const LATE_FLUSH = `${SENDING}
   send(to: string, message: M) {
     if (this.isWaiting) this.hold(to, message);
     else super.send(to, message);
+  }
+  note(text: string, about?: unknown) {
+    if (this.owesFlush) this.flushNow();
+    super.note(text, about);
   }
   doDeferredWork() {
     this.flushNow();
@@ -89,6 +94,7 @@ export function rewritten(code: string, { name, members, ms }: Rewrite): string 
   const first = code.search(FIRST_PROCESS);
   if (first < 0) return undefined;
   if (members === INBOX && !/^ {2}(override )?receive\(\w/m.test(code)) return undefined;
+  if (members === OUTBOX && !/\bthis\.(send|broadcast)\(/.test(code)) return undefined;
   if (members === LATE_FLUSH && !code.includes('this.disk')) return undefined;
   // The answer may have a timer 'flush' of its own.
   const timer = name.replace('slow ', '');
