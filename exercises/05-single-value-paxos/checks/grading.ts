@@ -44,6 +44,8 @@ gradedBy({
   'learned-is-chosen': {
     invariants: ['learnedIsChosen', 'learnsFromMajority'],
     covers: covers.learning,
+    // No other guarantee rests on this one, so code that's only unsafe here would lose no more than five points.
+    marking: { capIfUnsafe: 90 },
   },
   alone: { explains: ['retries'], covers: aloneCovers },
   duel: { explains: ['livelock'] },

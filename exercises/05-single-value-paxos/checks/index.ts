@@ -1,6 +1,8 @@
 // What the test file needs from this folder. It has the generators and the assertions, and these files do the rest.
 export { isLowestBallot } from './cluster.ts';
-export { ballotsAreOrdered } from './obligations.ts';
+export { learnsFromMajority, picksHighestReport } from './knowledge.ts';
+export { acceptorAnswers, ballotsAreOrdered, ballotsRise } from './obligations.ts';
+export { proposerLearns, proposerProposes } from './obligations.ts';
 export type { Action, Past } from './observations.ts';
 export { always, protocolsWith } from './protocols.ts';
 export { smallCluster } from './small-clusters.ts';

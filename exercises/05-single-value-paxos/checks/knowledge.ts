@@ -30,6 +30,16 @@ export function unlessReported(validity: PaxosRule): PaxosRule {
   return Object.defineProperty(rule, 'name', { value: validity.name });
 }
 
+/**
+ * Lets the test file's `p2c` object only to a proposer that has ignored a report. If it breaks in any other way, an
+ * acceptor or a count of promises has broken its own invariant first, and that one names the cause.
+ */
+export function unlessMisled(p2c: PaxosRule): PaxosRule {
+  const rule: PaxosRule = (fact, history, next) =>
+    ofKnowledge.picksHighestReport(fact, history, next) && p2c(fact, history, next);
+  return Object.defineProperty(rule, 'name', { value: p2c.name });
+}
+
 export const ofKnowledge = {
   /** A proposer takes the value of the highest report, or of any proposal above that which it has heard of. */
   picksHighestReport(proposal, history, next) {
@@ -64,3 +74,5 @@ export const ofKnowledge = {
     ];
   },
 } satisfies Record<string, PaxosRule>;
+
+export const { learnsFromMajority, picksHighestReport } = ofKnowledge;

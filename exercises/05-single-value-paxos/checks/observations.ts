@@ -58,7 +58,8 @@ export type Why = (fact: Fact<Message>, history: PaxosHistory, past: Past) => Re
 const NEEDING_HISTORY: ReadonlySet<string> = new Set(['waitsForMajority']);
 
 /** The id that `--json` reports for an invariant. It's the function's name, except for that of agreement. */
-export const idOf = ({ name }: Invariant) => (name === 'chosenValuesAgree' ? 'agreement' : name);
+export const idOf = ({ name }: { readonly name: string }) =>
+  name === 'chosenValuesAgree' ? 'agreement' : name;
 
 /** The `invariants` of a `Protocol`, by their ids. */
 export function rulesOf(invariants: readonly Invariant[]): Readonly<Record<string, PaxosRule>> {

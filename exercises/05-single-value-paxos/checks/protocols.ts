@@ -1,9 +1,17 @@
 // Puts the test file's invariants together with the cluster and the verbs, so that they judge every kind of run. Some
 // protocols judge only one role, so that an early guarantee can hold before the later steps are written.
 import { optional, Protocol } from '#harness';
-import type { Message } from '../single-value-paxos.ts';
-import { byRank, cluster, clusterWithRival, LUNCHES, messages, proposers } from './cluster.ts';
-import { ofKnowledge, unlessReported } from './knowledge.ts';
+import { type Message, Proposer } from '../single-value-paxos.ts';
+import {
+  byRank,
+  cluster,
+  clusterWithRival,
+  LUNCHES,
+  messages,
+  ProposerBeforeRetries,
+  proposers,
+} from './cluster.ts';
+import { ofKnowledge, picksHighestReport, unlessMisled, unlessReported } from './knowledge.ts';
 import {
   acceptorAnswers,
   acceptsWithoutPromise,
@@ -22,7 +30,7 @@ import {
   rejectedProposer,
 } from './schedules.ts';
 import { duel, leftAlone } from './stable-runs.ts';
-import { initial, next, type State } from './state.ts';
+import { initial, next, type Paxos, type State } from './state.ts';
 import { checkAndCover, inCluster } from './timed-runs.ts';
 import { verbs } from './verbs.ts';
 
@@ -30,6 +38,13 @@ import { verbs } from './verbs.ts';
 export type Invariants = Readonly<
   Record<'ofAcceptors' | 'ofProposers' | 'ofClusters', readonly Invariant[]>
 >;
+
+/** What a guarantee's runs may be judged by: a function of the test file or of this folder, or the name of a rule. */
+type Rule = { readonly name: string } | 'retries';
+type Generator = Parameters<Paxos['random']>[1];
+
+const namesOf = (rules: readonly Rule[]) =>
+  rules.map((rule) => (typeof rule === 'string' ? rule : idOf(rule)));
 
 /** Returns the protocols that judge each action by the test file's invariants, and the runs that they play. */
 export function protocolsWith(invariants: Invariants) {
@@ -39,38 +54,60 @@ export function protocolsWith(invariants: Invariants) {
     rules: [stopsWhenDone],
     obligations: [...whole.obligations, acceptsWithoutPromise],
   });
-  const examples = new Protocol({ ...whole, rules: [optional(stopsWhenDone)] });
-  const untilProposed = new Protocol({
-    ...whole,
-    obligations: [acceptorAnswers, proposerProposes],
-  });
   const acceptor = new Protocol(oneAcceptor(invariants.ofAcceptors));
-  const proposer = onlyProposers(invariants, []);
+  const proposer = onlyProposers(invariants);
+  const { p2c } = whole.invariants;
+
+  /** Tables judge the whole cluster. Generated runs go by what a proposer has heard, so they judge no acceptor. */
+  const clusterOf = (proposerKind: typeof Proposer) => {
+    const examples = new Protocol({
+      ...whole,
+      cluster: (size) => clusterWithRival(size, { proposerKind }),
+      invariants: {
+        ...whole.invariants,
+        ...(p2c && { p2c: unlessMisled(p2c) }),
+        picksHighestReport,
+      },
+      rules: [optional(stopsWhenDone)],
+    });
+    const generated = onlyProposers(invariants, { proposerKind });
+    const overtaken = onlyProposers(invariants, { proposerKind, stubs: ['p3'] });
+    return {
+      judgedBy(...rules: readonly Rule[]) {
+        const names = namesOf(rules);
+        return {
+          table: (text: string) => () => examples.judgedBy(...names).table(byRank(text)),
+          random: (count: number, generate: Generator) =>
+            generated.judgedBy(...names).random(count, generate),
+          rejectedProposer: rejectedProposer(acceptor, overtaken.judgedBy(...names)),
+          oldProposer: oldProposer(generated.judgedBy(...names)),
+        };
+      },
+    };
+  };
+
   return {
     /** Judges acceptors and proposers together, by all rules of the lesson. */
     paxos,
     /** One acceptor among stubs, so it can be tested before the proposer is written. */
-    acceptor,
-    /** Only proposers are judged, so a mistake in the acceptor doesn't cost their points, too. */
-    proposer,
-    /** A proposer that only has to choose its values, and needn't learn one. */
-    chooser: onlyProposers(invariants, [], [proposerProposes]),
-    /** Makes an example of a table with one acceptor. */
-    acceptorTable: (text: string) => () => acceptor.table(text),
-    /** Makes an example of a table with a whole cluster. */
-    table: (text: string) => () => examples.table(byRank(text)),
-    /** Makes an example of a table about the choice of a value, which can be right before a proposer learns anything. */
-    choiceTable: (text: string) => () => untilProposed.table(byRank(text)),
+    acceptor: {
+      judgedBy(...rules: readonly Rule[]) {
+        const judge = acceptor.judgedBy(...namesOf(rules));
+        return {
+          table: (text: string) => () => judge.table(text),
+          random: (count: number, generate: Generator) => judge.random(count, generate),
+          oldAcceptor: oldAcceptor(judge),
+        };
+      },
+    },
+    /** Acceptors and proposers. */
+    cluster: clusterOf(Proposer),
+    /** Acceptors, and proposers whose `timeout` may still be to do. */
+    clusterBeforeRetries: clusterOf(ProposerBeforeRetries),
     /** Plays a run that somebody has drawn in `npm run catch 05`. */
     drawing: (text: string) => paxos.drawing(byRank(text)),
-    /** The generated tables that follow the drawn ones. */
-    generated: {
-      anyRequests,
-      anyBallots,
-      rejectedProposer: rejectedProposer(acceptor, onlyProposers(invariants, ['p3'])),
-      oldAcceptor: oldAcceptor(acceptor),
-      oldProposer: oldProposer(proposer),
-    },
+    /** The generators of the tables that follow the drawn ones. */
+    generated: { anyRequests, anyBallots },
     /** The `run` for each `property`. */
     play: { inCluster, leftAlone: leftAlone(proposer), duel: duel(proposer) },
   };
@@ -109,16 +146,14 @@ export function oneAcceptor(invariants: readonly Invariant[]) {
   };
 }
 
-/** @param stubs the proposers that only send what a row tells them to */
 export function onlyProposers(
   { ofProposers, ofClusters }: Invariants,
-  stubs: string[],
-  obligations = [proposerProposes, proposerLearns],
+  options?: Parameters<typeof clusterWithRival>[1],
 ) {
   const { validity } = rulesOf(ofClusters);
   return new Protocol<Message, string, State>({
     ...common,
-    cluster: (size) => ({ ...clusterWithRival(size, { stubs }), latencyMs: 1 }),
+    cluster: (size) => ({ ...clusterWithRival(size, options), latencyMs: 1 }),
     sizes: [3, 5, 4, 5],
     invariants: {
       ...rulesOf(ofProposers),
@@ -126,6 +161,6 @@ export function onlyProposers(
       ...ofKnowledge,
     },
     rules: [ballotsRise],
-    obligations,
+    obligations: [proposerProposes, proposerLearns],
   });
 }

@@ -1,6 +1,7 @@
 // The runs of the liveness properties: a proposer that's left alone after the faults, and two that interrupt each other.
 // A parameter `judge` is the protocol that judges only proposers.
-import { breaksRule, cover, declareRules, hangs, percentsOf, same, waitUntil } from '#harness';
+import { breaksRule, cover, declareRules, GRACE_MS, hangs } from '#harness';
+import { percentsOf, same, waitUntil } from '#harness';
 import type { FaultPlan, ProcessId, Simulation, Situations, Trace, TraceEvent } from '#harness';
 import { Acceptor, compare, lowest, type Message } from '../single-value-paxos.ts';
 import type { GivenMessage } from './messages.ts';
@@ -11,9 +12,9 @@ import { failGaveUp } from './wording.ts';
 
 declareRules({ rules: ['livelock'] });
 
-/** The run's history. Fails if a proposer didn't wait for a majority, or if a ballot had two values. */
-const checkedHistoryOf = (world: Simulation, judge: Paxos) =>
-  judge.check(world.trace, membersOf(world), ['waitsForMajority', 'oneValuePerBallot']);
+/** The run's history, which no invariant judges. */
+const historyOf = (world: Simulation, judge: Paxos) =>
+  judge.check(world.trace, membersOf(world), []);
 
 const hasLearned = ({ trace }: Simulation, id: ProcessId) =>
   trace.all('note').some((note) => isLearning(note, id));
@@ -47,7 +48,7 @@ const isRequest = (event: TraceEvent, id: ProcessId) =>
 function awaitAttempt(world: Simulation, id: ProcessId, judge: Paxos): void {
   if (hasLearned(world, id)) return;
   if (!awaitEvent(world, PATIENCE_MS, (event) => isRequest(event, id) || isLearning(event, id)))
-    failGaveUp(world.trace, checkedHistoryOf(world, judge), id);
+    failGaveUp(world.trace, historyOf(world, judge), id);
 }
 
 /** Lets time pass. Returns whether a proposer learns a value in time, and before it has asked for promises `MAX_ATTEMPTS` times. */
@@ -136,7 +137,7 @@ function cutOff(world: Simulation, ballots: number, judge: Paxos): void {
 
 /** Ends the check, and says whether the proposer gave up, was caught in a livelock, or kept failing alone. */
 export function failUnlearned({ world, judge, withinMs, why }: StableRun, id: ProcessId): never {
-  const history = checkedHistoryOf(world, judge);
+  const history = historyOf(world, judge);
   const begun = attemptsOf(id, history);
   if (world.nowMs - (begun.at(-1)?.at ?? 0) > withinMs / 2)
     failGaveUp(world.trace, history, id, ` ${why}`);
@@ -232,8 +233,11 @@ interface Duel {
 function playDuel({ judge, lower, higher, percent, retryMs, isAfterOutage }: Duel): StableRun {
   const learners = percent === undefined ? [lower] : [lower, higher];
   const withinMs = MAX_DUEL_BALLOTS * retryMs;
+  const lagMs = measureLag(lower);
   const play = (diskMs: number): StableRun => {
-    const world = startCluster(3, [], 1, slowAcceptor(diskMs));
+    // The attempt's own timers keep an accept waiting, too. A disk on top of those could leave no ballot enough time.
+    const extraMs = Math.max(diskMs - lagMs, Math.min(diskMs, MIN_DISK_DELAY_MS));
+    const world = startCluster(3, [], 1, slowAcceptor(extraMs));
     if (isAfterOutage) pauseAfterOutage(world, learners, judge);
     const begin = (id: ProcessId) =>
       isAfterOutage ? world.resume(id) : askFor(world, id, wishOf(id, learners));
@@ -243,7 +247,7 @@ function playDuel({ judge, lower, higher, percent, retryMs, isAfterOutage }: Due
       begin(higher);
     }
     const when = isAfterOutage ? 'After an outage, their waits are always the same. ' : '';
-    const why = `${when}In this run, an acceptor only gets to each accept after ${Math.round(diskMs)} ms.`;
+    const why = `${when}In this run, an acceptor only gets to each accept after ${Math.round(extraMs)} ms.`;
     return { ...partsOf(world), judge, learners, withinMs, why };
   };
   const diskMs = DISK_DELAY_SHARE * retryMs;
@@ -291,6 +295,16 @@ function ballotTimes({ trace }: Simulation, id: ProcessId): readonly number[] {
   return prepares.filter((_, nth) => !same(ballots[nth], ballots[nth - 1])).map(({ at }) => at);
 }
 
+/** How long the attempt's own timers put off a vote, counted from the first promise. It's 0 if they react at once. */
+function measureLag(id: ProcessId): number {
+  const world = askFor(startCluster(3, [], 0), id, 'pizza');
+  const firstMs = (type: Message['type']) =>
+    world.trace.all('send').find(({ message }) => (message as Message)?.type === type)?.at;
+  waitUntil(world, () => firstMs('accepted') !== undefined, 4 * GRACE_MS);
+  const votedMs = firstMs('accepted') ?? 0;
+  return Math.max(0, votedMs - (firstMs('promise') ?? votedMs));
+}
+
 /** How long a proposer waits before it retries, if no message arrives. `probe` is the run that has shown it. */
 function measureRetry(id: ProcessId, judge: Paxos) {
   const probe = askFor(startCluster(3).hold(), id, 'pizza');
@@ -313,7 +327,7 @@ function measureRetry(id: ProcessId, judge: Paxos) {
  * because of it. Infinity if it began none sooner.
  */
 function shortestPause({ world, trace, judge }: StableRun, by: ProcessId, retryMs: number): number {
-  const history = checkedHistoryOf(world, judge);
+  const history = historyOf(world, judge);
   const attempts = attemptsOf(by, history);
   const pauses = attempts.slice(1).flatMap((attempt, nth) => {
     const previous = attempts[nth]!;

@@ -21,6 +21,7 @@ import {
   lastBallot,
   LUNCHES,
   PATIENCE_MS,
+  ProposerBeforeRetries,
   proposers,
   rankedProposers,
   request,
@@ -268,7 +269,10 @@ function requestValue(run: PaxosRun, who: ProcessId, letter: string): void {
 /** Whether a proposer that hears nothing stops before it has begun so many ballots, or sent so many requests. */
 function stopsInSilence(count: number, of: 'ballots' | 'requests'): boolean {
   const { label, act } = request('x');
-  const world = simulate({ ...cluster(3), maxEvents: 1_000 * LONGEST_OUTAGE })
+  const world = simulate({
+    ...cluster(3, { proposerKind: ProposerBeforeRetries }),
+    maxEvents: 1_000 * LONGEST_OUTAGE,
+  })
     .hold()
     .call('p1', label, act);
   const latest = () =>

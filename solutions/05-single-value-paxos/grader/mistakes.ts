@@ -388,6 +388,7 @@ export default mistakes({
   'insists on its own value': {
     edit: ['value: this.highest.value });', 'value: this.wanted });'],
     breaks: 'latecomer',
+    keeps: ['one-proposer', 'one-voice-each', 'ballots', 'alone', 'duel'],
     lesson:
       "If a promise reports a value, it may be chosen already. Then it's too late for your client's value.",
     switch: {
@@ -583,6 +584,7 @@ export default mistakes({
   'never tries again': {
     edit: ["this.setTimer('retry', Math.round(retryMs * (1 + this.random())));", ''],
     breaks: 'alone',
+    keeps: ['one-voice-each', 'value-trap', 'ballots'],
     lesson:
       'Messages get lost, and higher ballots interrupt yours. Nobody tells you, so you need a timer.',
   },
