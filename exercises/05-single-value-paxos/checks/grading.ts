@@ -20,7 +20,7 @@ gradedBy({
   latecomer: { explains: ['p2c', 'learnedIsChosen'] },
   'one-voice-each': { explains: ['waitsForMajority', 'learnedIsChosen', 'learnsFromMajority'] },
   'value-trap': { explains: ['p2c', 'picksHighestReport'] },
-  ballots: { invariants: ['oneValuePerBallot'], explains: ['ballotsRise'] },
+  ballots: { invariants: ['oneValuePerBallot'], explains: ['ballotsRise', 'ballotsDiffer'] },
 
   'kept-promises': { invariants: OF_ACCEPTORS, covers: covers.anyRun },
   p2c: {

@@ -52,6 +52,8 @@ export const acceptsWithoutPromise: Rule<Message, State> = (request, history) =>
 
 function unanswered(request: Request, history: PaxosHistory): ReturnType<Rule<Message>> {
   if (!isOwed(request, history)) return;
+  const astray = misdirected(request, history);
+  if (astray) return [astray];
   const { type, by, peer } = request;
   const yes = type === 'got prepare' ? "'promise', ballot, accepted" : "'accepted', ballot, value";
   const other = history.since(request).last('other', { by });
@@ -61,13 +63,13 @@ function unanswered(request: Request, history: PaxosHistory): ReturnType<Rule<Me
   ];
 }
 
-/** Objects if an acceptor has had its time to answer, and sent its yes elsewhere or for another ballot. */
-export function misdirected(request: Request, history: PaxosHistory): string | undefined {
+/** The sentence for an acceptor that has sent its yes elsewhere, or for another ballot. */
+function misdirected(request: Request, history: PaxosHistory): string | undefined {
   const { type, by, peer, ballot } = request;
   const [answer] = history
     .since(request)
     .all(type === 'got prepare' ? 'promise' : 'accepted', { by });
-  if (!answer || !isOwed(request, history)) return undefined;
+  if (!answer) return undefined;
   if (!same(answer.ballot, ballot))
     return `${by} answered for ballot ${show(answer.ballot)} when ${peer} asked it to ${askedTo(request)}.`;
   const isBroadcast = history.last('promise', { by, ballot, peer: by });
@@ -140,6 +142,16 @@ export const ballotsRise: Rule<Message, State> = (prepare, history) => {
     return;
   const sentence = `${by} started ballot ${ballotName(ballot)}, although it had already used ballot ${ballotName(last.ballot)}.`;
   return [sentence, last];
+};
+
+/** No two proposers share a ballot. A table relies on that even where neither gets as far as a proposal. */
+export const ballotsDiffer: Rule<Message, State> = (prepare, history) => {
+  if (prepare.type !== 'prepare' || prepare.by === RIVAL) return;
+  const { by, ballot } = prepare;
+  const [first] = history.all('prepare', { ballot });
+  if (!first || first.by === by) return;
+  const sentence = `${first.by} and ${by} both started ballot ${ballotName(ballot)}.`;
+  return [`${sentence} Every ballot belongs to only one proposer.`, first];
 };
 
 /** Each of 200 ballots is above all that came before it, whichever way round they are compared. */

@@ -15,6 +15,7 @@ import { ofKnowledge, picksHighestReport, unlessMisled, unlessReported } from '.
 import {
   acceptorAnswers,
   acceptsWithoutPromise,
+  ballotsDiffer,
   ballotsRise,
   proposerLearns,
   proposerProposes,
@@ -68,7 +69,7 @@ export function protocolsWith(invariants: Invariants) {
         ...(p2c && { p2c: unlessMisled(p2c) }),
         picksHighestReport,
       },
-      rules: [optional(stopsWhenDone)],
+      rules: [optional(stopsWhenDone), ballotsDiffer],
     });
     const generated = onlyProposers(invariants, { proposerKind });
     const overtaken = onlyProposers(invariants, { proposerKind, stubs: ['p3'] });

@@ -35,7 +35,7 @@ import {
   QUIET_MS,
   watchAfterLearning,
 } from './next-ballot.ts';
-import { isUnprepared, misdirected } from './obligations.ts';
+import { isUnprepared } from './obligations.ts';
 import {
   attemptsOf,
   highest,
@@ -222,8 +222,6 @@ function playRoundTrip(
     );
     const unanswered =
       !yes && !sinceArrival.last('crash', { by }) && sinceArrival.last(`got ${type}`, { by });
-    const astray = unanswered && misdirected(unanswered, run.history);
-    if (astray) fails(run, by, astray);
     // An acceptor that only accepts what it has promised can't follow a table in which it misses the prepare.
     if (unanswered && cell.startsWith('accepts') && isUnprepared(unanswered, run.history)) {
       run.settle();
