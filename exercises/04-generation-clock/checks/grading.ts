@@ -16,9 +16,12 @@ gradedBy({
   'survives-a-crash': { explains: KEEPING_ITS_WORD },
 
   'majority-leads': {
-    explains: ['oneLeader', 'onlyLeadersWrite', 'asksEveryReplica', 'leadsAtOnce'],
+    explains: ['oneLeader', 'onlyLeadersWrite', 'asksEveryReplica', 'leadsWithMajority'],
   },
-  'steps-down': { explains: ['stepsDown', 'leaderWrites', 'leadsAtOnce'], judges: ['stepsDown'] },
+  'steps-down': {
+    explains: ['stepsDown', 'leaderWrites', 'leadsWithMajority'],
+    judges: ['stepsDown'],
+  },
   'jumps-ahead': { invariants: ['generationsRise'], explains: ['jumpsAhead'] },
 
   'one-coordinator': { invariants: ['oneLeader'], restsOn: ['survives-a-crash'], covers },

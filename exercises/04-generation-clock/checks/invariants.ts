@@ -7,11 +7,13 @@ import { type Fact, needsHistory, type Rule } from '#harness';
 import type { Message } from '../generation-clock.ts';
 import {
   answersTo,
+  findTimely,
   type GenerationHistory,
   isMajority,
   ofOwner,
   ongoing,
   promisesFor,
+  runsWhileHeld,
   type State,
   thisCampaign,
 } from './state.ts';
@@ -25,13 +27,14 @@ export const ofReplicas = {
     const { type, by } = fact;
     if (type !== 'promise' && type !== 'accepted') return;
     const higher = state.yeses.find((each) => each.generation > fact.generation && each.by === by);
-    return higher && [`${by} ${yesInWords(fact)}, although it had ${yesInWords(higher)}.`, higher];
+    if (!higher || findTimely(fact, state)) return;
+    return [`${by} ${yesInWords(fact)}, although it had ${yesInWords(higher)}.`, higher];
   },
 
   /** A replica promises each generation to only one coordinator, which may get that promise again. */
   promisesOnce(fact, history, next) {
-    // `next` is the state after this fact. It stays the same object if the promise only repeats an earlier one.
-    if (fact.type !== 'promise' || next === history.state) return;
+    // `next` is the state after this fact. Its `yeses` stay the same object if the promise only repeats an earlier one.
+    if (fact.type !== 'promise' || next.yeses === history.state.yeses) return;
     const { by, peer, generation } = fact;
     const other = ofOwner(history.state.yeses, fact).find((each) => each.peer !== peer);
     if (!other) return;
@@ -41,6 +44,7 @@ export const ofReplicas = {
       const twice = `twice: to ${other.peer} and to ${peer}`;
       return [`${by} promised generation ${generation} ${twice}. Now both could lead it.`, other];
     }
+    if (findTimely(fact, history.state)) return;
     // It may have saved this promise earlier, and crashed before it could answer.
     const [first] = history.all('got prepare', { by, peer, generation });
     if (first && first.index < other.index && answersTo(first, history).length === 0) return;
@@ -55,8 +59,10 @@ export const ofCoordinators = {
   /** A coordinator only hands out values in a generation that it has won. */
   onlyLeadersWrite: needsHistory<Invariant>((fact, history) => {
     if (fact.type !== 'accept' || isFromStub(fact, history)) return;
+    const states = runsWhileHeld(fact, history).map((call) => history.stateBefore(call));
+    if ([history.state, ...states].some(({ leaders }) => ongoing(leaders, fact))) return;
     const sent = `${fact.by} handed out a value in generation ${fact.generation}`;
-    if (!ongoing(history.state.leaders, fact)) return [`${sent}, but it doesn't lead that one.`];
+    return [`${sent}, but it doesn't lead that one.`];
   }),
 
   /** Each campaign has a generation above all that the coordinator has used. */
@@ -65,6 +71,7 @@ export const ofCoordinators = {
     const { by, generation } = fact;
     const begun = thisCampaign(by, history).last('prepare', { by });
     if (begun?.generation === generation) return;
+    if (runsWhileHeld(fact, history).length > 0 && ongoing(history.state.campaigns, fact)) return;
     const asked = `${by} asked for generation ${generation}`;
     const used = history.state.campaigns.find((it) => it.generation >= generation && it.by === by);
     if (used?.generation === generation)

@@ -1,6 +1,6 @@
 // Tables show our solution's generations, but a right answer may take other numbers. This is the context that relates the two.
 // east is the coordinator under test, and a campaign is one of its tries to become leader.
-import { type ProcessId, type Run, simulate, StubPeer } from '#harness';
+import { GRACE_MS, type ProcessId, type Run, simulate, StubPeer } from '#harness';
 import type { Message } from '../generation-clock.ts';
 import { calls, cluster } from './cluster.ts';
 import type { State } from './state.ts';
@@ -38,6 +38,7 @@ function firstGeneration(): number {
     const [first] = simulate(cluster(3, ['east']))
       .hold()
       .call('east', 'runs', calls.runs)
+      .runFor(GRACE_MS)
       .held('east');
     return Math.max(
       1,

@@ -8,19 +8,20 @@ import { labels } from './cluster.ts';
 import { isFromStub } from './invariants.ts';
 import {
   answersTo,
+  findDeferral,
   rejectsHeardBy,
   highestReportedIn,
   isMajority,
+  isNewest,
   ongoing,
   thisCampaign,
 } from './state.ts';
-import type { GenerationHistory, State } from './state.ts';
+import type { GenerationHistory, Request, State } from './state.ts';
 import { yesInWords, likelyCauseHint, requestInWords, rejectInWords } from './wording.ts';
 
 type Obligation = Rule<Message, State>;
-type Request = Fact<Message, 'got prepare' | 'got accept'>;
 
-/** A replica answers every request in the step in which it arrives. */
+/** A replica answers every request. */
 export const replicaAnswers: Obligation = (fact, history) => {
   if (fact.type !== 'got prepare' && fact.type !== 'got accept') return;
   if (answersTo(fact, history).length > 0) return;
@@ -55,7 +56,7 @@ export const rejectIsTrue: Obligation = (fact, { state }) => {
 export const answerFits: Obligation = (fact, history) => {
   const { type, by, peer } = fact;
   if (peer === undefined || type.startsWith('got')) return;
-  const request = history.causeOf(fact, 'got prepare') ?? history.causeOf(fact, 'got accept');
+  const request = findRequestBehind(fact, history);
   if (request?.peer !== peer) return;
   const answered = (how: string) => `${by} answered ${requestInWords(request)} ${how}.`;
   const sent = type === 'other' ? fact.ownType : type;
@@ -84,6 +85,19 @@ export const answerFits: Obligation = (fact, history) => {
     return [answered(`with ${show(fact.value)} instead`)];
 };
 
+/** The request that a message answers. A row waits for each answer, so a short timer can only answer the last request. */
+function findRequestBehind(sent: Fact<Message>, history: GenerationHistory): Request | undefined {
+  const direct = history.causeOf(sent, 'got prepare') ?? history.causeOf(sent, 'got accept');
+  if (direct || !history.members.includes(sent.by) || !findDeferral(sent, history)) return direct;
+  const { by } = sent;
+  const sinceCrash = history.sinceCrashOf(by);
+  const prepare = sinceCrash.last('got prepare', { by });
+  const request = sinceCrash.since(prepare).last('got accept', { by }) ?? prepare;
+  // Once the answer has left, later timers may send what they like.
+  const isOpen = request && answersTo(request, history).every(({ cause }) => cause === sent.cause);
+  return isOpen ? request : undefined;
+}
+
 /** The highest generation that a replica got before this request. Its answers could lack one that a crash cut off. */
 function highestBefore({ by, index }: Request, history: GenerationHistory): number {
   let top = 0;
@@ -92,10 +106,6 @@ function highestBefore({ by, index }: Request, history: GenerationHistory): numb
       if (each.by === by && each.index < index) top = Math.max(top, each.generation);
   return top;
 }
-
-/** Whether a replica has to say yes to a request, if `top` is the highest generation that it got before. */
-const isNewest = ({ type, generation }: Request, top: number) =>
-  type === 'got accept' ? generation >= top : generation > top;
 
 const rightAnswerInWords = (request: Request, history: GenerationHistory) =>
   isNewest(request, highestBefore(request, history)) ? AGREED[request.type] : 'rejected';
@@ -132,7 +142,7 @@ export const jumpsAhead: Obligation = (fact, history) => {
 const asksEveryReplica: Obligation = (fact, history) => {
   if (fact.type !== 'call' || fact.label !== 'runs') return;
   const sent = history.since(fact).all('prepare', { by: fact.by });
-  const asked = sent.filter(({ at }) => at <= fact.at + ASKING_MS).map(({ peer }) => peer);
+  const asked = sent.map(({ peer }) => peer);
   const missed = history.members.filter((id) => !asked.includes(id));
   if (missed.length === 0) return;
   const unknown = history.since(fact).last('other', { by: fact.by });
@@ -142,26 +152,23 @@ const asksEveryReplica: Obligation = (fact, history) => {
   ];
 };
 
-/** A coordinator leads in the moment in which the promise that completes a majority arrives. */
-const leadsAtOnce: Obligation = (fact, history) => {
+/** A coordinator leads once a majority has promised. */
+const leadsWithMajority: Obligation = (fact, history) => {
   const won = fact.type === 'got promise' && victoryOf(fact.by, history);
-  if (!won) return;
-  const leader = ongoing(history.state.leaders, won);
-  if (leader && leader.at <= fact.at) return;
-  const idle = leader ? `waited ${leader.at - fact.at} ms to lead` : "doesn't lead";
-  const sentence = `${fact.by} ${idle} generation ${won.generation}, although ${list(won.voters)} promised it.`;
+  if (!won || ongoing(history.state.leaders, won)) return;
+  const sentence = `${fact.by} doesn't lead generation ${won.generation}, although ${list(won.voters)} promised it.`;
   return [`${sentence} That's a majority.${likelyCauseHint(fact, history)}`];
 };
 
 /** A leader hands out each value that it's given. */
 const leaderWrites: Obligation = (fact, history) => {
   const won = fact.type === 'call' && fact.label === labels.writes && victoryOf(fact.by, history);
-  if (!won || history.since(fact).last('accept', { by: fact.by, at: fact.at })) return;
+  if (!won || history.since(fact).last('accept', { by: fact.by })) return;
   const sentence = `${fact.by} stopped leading generation ${won.generation} without a reason, and handed out no value.`;
   return [sentence + likelyCauseHint(fact, history)];
 };
 
-export const coordinatorGoesOn = [asksEveryReplica, leadsAtOnce, leaderWrites];
+export const coordinatorGoesOn = [asksEveryReplica, leadsWithMajority, leaderWrites];
 
 /** The generation that a coordinator has won since its last `run`: a majority promised it, and no reject was higher. */
 function victoryOf(by: ProcessId, history: GenerationHistory) {
@@ -173,6 +180,3 @@ function victoryOf(by: ProcessId, history: GenerationHistory) {
   const voters = [...new Set(promises.map(({ peer }) => peer))];
   return isMajority(voters, history) && { by, generation, voters };
 }
-
-/** The time in which a coordinator has to send all its prepares. It's one latency, so it can't wait for answers first. */
-const ASKING_MS = 10;

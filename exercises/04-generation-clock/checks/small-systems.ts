@@ -1,12 +1,13 @@
 // Model checking: every order of events, in systems that are small enough for that.
 import { covered, numbered } from '#harness';
 import type { Exploration, Happened, Process, Protocol, Trace } from '#harness';
+import { deferredWork } from '../../shared/deferred-work.ts';
 import type { Message } from '../generation-clock.ts';
 import { calls, cluster, labels, replicas } from './cluster.ts';
 import { initial, type State } from './state.ts';
 
 type Judge = Pick<Protocol<Message, string, State>, 'modelChecked' | 'stateMonitor' | 'check'>;
-type System = Exploration<Process<Message>, number, 'note' | 'send' | 'crash'>;
+type System = Exploration<Process<Message>, number, 'note' | 'send' | 'deliver' | 'crash'>;
 
 const runs = { label: 'runs', act: calls.runs };
 const writes = { label: labels.writes, act: calls.writes };
@@ -35,8 +36,9 @@ function systemOf(judge: Judge, size: number, budgets: Partial<System>): System 
     ...cluster(size, ['east', 'west']),
     // The search stops after `firstStates` states, but not before it has tried all runs of `deepEnough` steps.
     deepEnough: 9,
+    deferredWork,
     ...budgets,
     // `numbered` shows the model checker a number in place of each state.
-    watch: { kinds: ['note', 'send', 'crash'], ...numbered(initial(), next) },
+    watch: { kinds: ['note', 'send', 'deliver', 'crash'], ...numbered(initial(), next) },
   };
 }

@@ -1,7 +1,7 @@
 // The protocol's variables, which are all that the model checker remembers, and functions that search a history. A
 // campaign is one try of a coordinator to become leader. In a fact, `by` is the process that acts, and `peer` the other
 // end of its message. 'prepare' is a message that it sent, and 'got prepare' one that it received.
-import type { Fact, History, ProcessId } from '#harness';
+import { type Fact, GRACE_MS, type History, type ProcessId } from '#harness';
 import type { Message } from '../generation-clock.ts';
 
 export type GenerationHistory = History<Message, State>;
@@ -13,22 +13,29 @@ export interface Claim extends Pick<Yes, 'by' | 'generation' | 'at' | 'index'> {
   readonly isOver: boolean;
 }
 
+export type Request = Fact<Message, 'got prepare' | 'got accept'>;
+
 export interface State {
   readonly yeses: readonly Yes[];
+  /** The requests that a replica could grant when they arrived, and hasn't answered yet. */
+  readonly timely: readonly Pick<Request, 'type' | 'by' | 'peer' | 'generation'>[];
   /** A campaign is over when its coordinator crashes. */
   readonly campaigns: readonly Claim[];
   /** A leadership is over when its coordinator crashes, or runs again. */
   readonly leaders: readonly Claim[];
 }
 
-export const initial = (): State => ({ yeses: [], campaigns: [], leaders: [] });
+export const initial = (): State => ({ yeses: [], timely: [], campaigns: [], leaders: [] });
 
 /** The state after a fact. A repeated message or note changes nothing. */
 export function next(state: State, fact: Fact<Message>): State {
   const { yeses, campaigns, leaders } = state;
   const { type, by, peer } = fact;
-  if (type === 'crash')
-    return { yeses, campaigns: withEnded(campaigns, by), leaders: withEnded(leaders, by) };
+  if (type === 'crash') {
+    const timely = state.timely.filter((each) => each.by !== by);
+    return { yeses, timely, campaigns: withEnded(campaigns, by), leaders: withEnded(leaders, by) };
+  }
+  if (type === 'got prepare' || type === 'got accept') return withRequest(state, fact);
   if (type === 'call' && fact.label === 'runs')
     return { ...state, leaders: withEnded(leaders, by) };
   if (type === 'prepare') return withClaim(state, 'campaigns', fact, fact.generation);
@@ -36,10 +43,39 @@ export function next(state: State, fact: Fact<Message>): State {
     const { leads } = (fact.about ?? {}) as { readonly leads?: unknown };
     return typeof leads === 'number' ? withClaim(state, 'leaders', fact, leads) : state;
   }
-  if (type !== 'promise' && type !== 'accepted') return state;
-  const isKnown = ofOwner(yeses, fact).some((each) => each.type === type && each.peer === peer);
-  return isKnown ? state : { ...state, yeses: insert(yeses, fact) };
+  if (type !== 'promise' && type !== 'accepted' && type !== 'reject') return state;
+  const answered = findTimely(fact, state);
+  const timely = answered ? state.timely.filter((each) => each !== answered) : state.timely;
+  const isNew =
+    type !== 'reject' &&
+    !ofOwner(yeses, fact).some((each) => each.type === type && each.peer === peer);
+  return isNew || answered
+    ? { ...state, timely, yeses: isNew ? insert(yeses, fact) : yeses }
+    : state;
 }
+
+function withRequest(state: State, { type, by, peer, generation }: Request): State {
+  const isLate = state.yeses.some(
+    (yes) => yes.by === by && !isNewest({ type, generation }, yes.generation),
+  );
+  return isLate
+    ? state
+    : { ...state, timely: insert(state.timely, { type, by, peer, generation }) };
+}
+
+/** Whether a replica has to say yes to a request, if `top` is the highest generation that it got before. */
+export const isNewest = ({ type, generation }: Pick<Request, 'type' | 'generation'>, top: number) =>
+  type === 'got accept' ? generation >= top : generation > top;
+
+/** The `timely` request that a replica answers. It may have decided on that answer before others which left earlier. */
+export const findTimely = (
+  answer: Fact<Message, 'promise' | 'accepted' | 'reject'>,
+  state: State,
+) =>
+  ofOwner(state.timely, answer).find(
+    ({ type, peer }) =>
+      peer === answer.peer && answer.type !== (type === 'got accept' ? 'promise' : 'accepted'),
+  );
 
 /** Adds a campaign or a leadership, unless it's going on already. */
 function withClaim(
@@ -90,13 +126,36 @@ export const rejectsHeardBy = (by: ProcessId, history: GenerationHistory) =>
 export const highestReportedIn = (rejects: readonly { readonly promised: number }[]) =>
   Math.max(0, ...rejects.map(({ promised }) => promised));
 
-/** What a replica sent back while it handled a request. */
+/** What a replica sent back after a request, and before its next request or crash. */
 export function answersTo(request: Fact<Message>, history: GenerationHistory) {
+  const { by, peer } = request;
   const later = history.since(request);
-  const where = { cause: request.index, peer: request.peer };
+  const end = Math.min(
+    later.all('got prepare', { by })[0]?.index ?? Infinity,
+    later.all('got accept', { by })[0]?.index ?? Infinity,
+    later.all('crash', { by })[0]?.index ?? Infinity,
+  );
   return [
-    ...later.all('promise', where),
-    ...later.all('accepted', where),
-    ...later.all('reject', where),
-  ];
+    ...later.all('promise', { by, peer }),
+    ...later.all('accepted', { by, peer }),
+    ...later.all('reject', { by, peer }),
+  ].filter(({ index }) => index < end);
+}
+
+/** If a process has left a message to short timers: the fact that it set the first of them. */
+export function findDeferral(
+  fact: Fact<Message>,
+  history: GenerationHistory,
+  withinMs = GRACE_MS,
+): Fact<Message> | undefined {
+  const timeout = history.causeOf(fact, 'timeout');
+  const set = timeout && history.causeOf(timeout, 'timer-set');
+  if (!set || set.ms > withinMs) return undefined;
+  return findDeferral(set, history, withinMs - set.ms) ?? set;
+}
+
+/** The calls of `run` that came while a message waited for a short timer, so that it may be from an earlier campaign. */
+export function runsWhileHeld(message: Fact<Message>, history: GenerationHistory) {
+  const deferral = findDeferral(message, history);
+  return deferral ? history.since(deferral).all('call', { by: message.by, label: 'runs' }) : [];
 }

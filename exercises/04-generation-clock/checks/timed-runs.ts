@@ -1,5 +1,5 @@
 // Three coordinators at once, on a network with timed faults.
-import { cover, percentsOf, simulate, within } from '#harness';
+import { cover, GRACE_MS, percentsOf, simulate, within } from '#harness';
 import type { FaultPlan, ProcessId, Simulation, Situations, Trace, Violation } from '#harness';
 import type { Message } from '../generation-clock.ts';
 import { calls, cluster, coordinators, labels, messages, replicas } from './cluster.ts';
@@ -20,8 +20,8 @@ interface Generated {
 
 /** How long the generated part of a run lasts. */
 const END_MS = 1_000;
-/** The time that east gets for one try to become leader: two round trips. */
-const CAMPAIGN_MS = 40;
+/** The time that east gets for one try to become leader: two round trips, and three steps that may be left to a timer. */
+const CAMPAIGN_MS = 40 + 3 * GRACE_MS;
 
 /** Plays the steps with `n` replicas, until the faults are over. */
 export function inCluster({ faults, steps }: Generated, n: number): Simulation {

@@ -14,6 +14,7 @@ import {
   verbsFor,
 } from '#harness';
 import { crashesAtOnce } from '../../shared/crashes-at-once.ts';
+import { findDeferredWork } from '../../shared/deferred-work.ts';
 import { tells } from '../../shared/deliveries.ts';
 import type { Message } from '../generation-clock.ts';
 import { calls, labels } from './cluster.ts';
@@ -45,7 +46,9 @@ export const verbs = [
         `${who} would ask for generation ${context.drawn}, and the game doesn't have that number`,
       );
     expect(run, who, `runs with ${row.generation}`, `runs with ${context.drawn}`);
-    context.generation = history.last('prepare', { by: who })!.generation;
+    context.generation = (
+      history.last('prepare', { by: who }) ?? impossible(`${who} hasn't asked yet`)
+    ).generation;
     context.hasOwnWay ||= context.generation !== context.drawn * context.step;
     playRoundTrip(run, row, { type: 'prepare', generation: context.generation });
   }),
@@ -59,7 +62,7 @@ export const verbs = [
   // A client gives east the value x, which only a leader hands out. A `?` allows both.
   verb('{who} writes {what:x|nothing|?}', ACCEPT, (run, row) => {
     const { who, what, answers } = row;
-    const { history } = run.call(who, labels.writes, calls.writes).settle();
+    const { history } = awaitReaction(run.call(who, labels.writes, calls.writes), who);
     const sent = history.since(history.last('call')).last('accept', { by: who });
     expect(run, who, `writes ${what}`, `writes ${sent ? show(sent.value) : 'nothing'}`);
     if (sent) playRoundTrip(run, row, { type: 'accept', generation: sent.generation, value: 'x' });
@@ -80,7 +83,7 @@ export const verbs = [
       run.arrive(
         answer ?? impossible(`${by} has sent ${peer} no ${isOldest ? 'answer' : cell} so far`),
       );
-      run.settle();
+      awaitReaction(run, peer);
     }
   }),
 
@@ -104,6 +107,7 @@ export const verbs = [
     const { generation, isTaken } = deliverOldPrepare(run, row);
     if (isTaken) impossible(`${row.who} had reported this generation, or a higher one`);
     tells(run, row.who, 'east', { type: 'promise', generation });
+    awaitReaction(run, 'east');
   }),
 
   // The stub reports a promise that's so far above that campaign.
@@ -111,6 +115,7 @@ export const verbs = [
     const { generation, isTaken, reported } = deliverOldPrepare(run, row);
     const promised = isTaken ? reported : generation + row.lead;
     tells(run, row.who, 'east', { type: 'reject', generation, promised });
+    awaitReaction(run, 'east');
   }),
 
   // ── Faults, besides those that every protocol has ──────────────────────────────────────────────
@@ -159,8 +164,14 @@ function playRoundTrip(run: GenerationRun, { who, answers }: PlayedRow, request:
     }
     expect(run, id, cell, CELLS[answer.type]);
     run.arrive(answer);
-    run.settle();
+    awaitReaction(run, who);
   }
+}
+
+/** A coordinator that steps down sends nothing that a row could wait for, so the row waits for its short timers. */
+function awaitReaction(run: GenerationRun, id: ProcessId): GenerationRun {
+  run.settle().until(() => !findDeferredWork(run, id));
+  return run.settle();
 }
 
 /** A process crashes after the first thing that it writes or sends, and restarts. */

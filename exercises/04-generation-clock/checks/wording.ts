@@ -1,7 +1,7 @@
 // Sentences, and the search for a likely cause. Nothing here decides a verdict.
 // In a fact, `by` is the process that acts, and `peer` the other end of its message. 'prepare' is a message that it sent,
 // and 'got prepare' one that it received.
-import { type Fact, list, type ProcessId, type Rule, show } from '#harness';
+import { type Fact, GRACE_MS, list, type ProcessId, type Rule, show } from '#harness';
 import type { Message } from '../generation-clock.ts';
 import {
   rejectsHeardBy,
@@ -74,7 +74,10 @@ function miscounted({ by, generation }: Claim, peer: ProcessId, sinceCrash: Gene
 /** Something that may have kept a coordinator from leading, but shouldn't have. */
 export function likelyCauseHint({ by, index }: Fact<Message>, history: GenerationHistory): string {
   const timeouts = thisCampaign(by, history).all('timeout', { by });
-  const last = timeouts.findLast((each) => each.index < index);
+  // A short timer has probably only put off some work.
+  const isLong = (timeout: Fact<Message>) =>
+    (history.causeOf(timeout, 'timer-set')?.ms ?? 0) > GRACE_MS;
+  const last = timeouts.findLast((each) => each.index < index && isLong(each));
   if (last) return ` Its timer '${last.timer}' had run out before that.`;
   const heard = highestReportedIn(rejectsHeardBy(by, history));
   return heard ? ` The rejects that it got reported at most ${heard}.` : '';
