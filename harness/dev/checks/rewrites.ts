@@ -29,7 +29,7 @@ const SENDING = `
   broadcast(message: M) {
     for (const to of this.everyone) this.send(to, message);
   }
-  hold(to: string, message: M) {
+  holdBack(to: string, message: M) {
     this.outbox.push([to, structuredClone(message)]);
     this.later();
   }
@@ -39,7 +39,7 @@ const SENDING = `
 
 const OUTBOX = `${SENDING}
   send(to: string, message: M) {
-    this.hold(to, message);
+    this.holdBack(to, message);
   }
   doDeferredWork() {
     this.sendHeld();
@@ -60,7 +60,7 @@ const LATE_FLUSH = `${SENDING}
     return new LateDisk(super.disk, this);
   }
   send(to: string, message: M) {
-    if (this.isWaiting) this.hold(to, message);
+    if (this.isWaiting) this.holdBack(to, message);
     else super.send(to, message);
   }
   note(text: string, about?: unknown) {
