@@ -59,6 +59,9 @@ export function works(ms: number) {
   };
 }
 
+/** The timers of the given worker that may be short, although they put off no reaction. */
+export const GIVEN_TIMERS = ['get', 'work'];
+
 /** Enough for workers that poll the lock very often. */
 const MAX_EVENTS = 50_000;
 /** Work that only ends when a script says so. */

@@ -4,6 +4,7 @@ import {
   type Crash,
   crashes,
   fails,
+  GRACE_MS,
   impossible,
   type PlayedRow,
   type ProcessId,
@@ -12,7 +13,9 @@ import {
   says,
   type Trace,
   verbsFor,
+  waitUntil,
 } from '#harness';
+import { findDeferredWork } from '../../shared/deferred-work.ts';
 import type { Message } from '../lease-fencing.ts';
 import { ROUND_TRIP_MS } from './cluster.ts';
 import type { Past } from './state.ts';
@@ -78,7 +81,12 @@ function showToken(
   if (loss !== 'torn-tail') context.highestToken = Math.max(context.highestToken, token);
   const since = trace.length;
   says(run, row.who, 'ledger', { type, token, ...(type === 'write' && { balance: token }) });
-  run.runFor(ROUND_TRIP_MS).settle();
+  run.runFor(ROUND_TRIP_MS);
+  // Requests that overlap are left to busy-ledger.ts, which lets the answers leave in any order.
+  const isOver = () =>
+    !findDeferredWork(run, 'ledger') || ledgerSaid(trace, row.who, since) !== 'nothing';
+  waitUntil(run, isOver, GRACE_MS);
+  run.settle();
   const drawn = row.answers.get('ledger') ?? ANY;
   if (drawn === ANY) return;
   const said = loss ? 'crashes' : ledgerSaid(trace, row.who, since);

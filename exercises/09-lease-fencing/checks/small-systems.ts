@@ -1,8 +1,9 @@
 // The systems for the model checker: the ledger with crashes, and two workers that compete for the lease.
 // The search stops after `firstStates` states, but not before it has tried all runs of `deepEnough` steps.
 import { covered, type Exploration, type Happened, type Process, StubPeer } from '#harness';
+import { deferredWork } from '../../shared/deferred-work.ts';
 import { Ledger, type Message, Worker } from '../lease-fencing.ts';
-import { FOREVER_MS, works } from './cluster.ts';
+import { FOREVER_MS, GIVEN_TIMERS, works } from './cluster.ts';
 import { initial, type LeaseProtocol, type Past } from './state.ts';
 import { type Change, Store } from './store.ts';
 
@@ -50,6 +51,10 @@ function workers(protocol: LeaseProtocol, ms: number, budgets: Pick<Small, 'time
     calls: { anna: calls, ben: calls },
     deepEnough: 19,
     firstStates: 40_000,
+    deferredWork: {
+      isDeferred: (timer, length) =>
+        !GIVEN_TIMERS.includes(timer) && deferredWork.isDeferred(timer, length),
+    },
     ...budgets,
     watch: watch(protocol),
   };
@@ -65,6 +70,7 @@ const ledgerWithTokens = (protocol: LeaseProtocol): Small => ({
   },
   crashes: 2,
   deepEnough: 10,
+  deferredWork,
   watch: watch(protocol),
 });
 

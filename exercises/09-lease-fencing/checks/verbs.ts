@@ -14,6 +14,7 @@ import {
 import { answerMs, leaseMs } from '../lease-fencing.ts';
 import { FOREVER_MS, HOUR_MS, WORKERS, works } from './cluster.ts';
 import { isAtWork, lastLease, type LeaseRun } from './context.ts';
+import { awaitDeferredWork, hasCrossedRenewal } from './deferred-work.ts';
 import { expectHolder } from './expectations.ts';
 import { ledgerSaid, PAST_TENSE } from './ledger-verbs.ts';
 import { failMissingLease } from './missing-lease.ts';
@@ -136,6 +137,7 @@ function finishTask(run: LeaseRun, row: PlayedRow): void {
   // A worker that was held up may have stopped by itself. That's as good as being refused.
   else if (!isHeldUp) failMissingLease(run, who, run.history.state);
   passTime(run, 2 * roundTripMs(run));
+  awaitDeferredWork(run, who, (ms) => passTime(run, ms));
   const past = run.history.state;
   const said = writes ? ledgerSaid(run.trace, who, since) : 'refuses';
   if (![said, ANY].includes(answers.get('ledger') ?? ANY)) {
@@ -148,6 +150,7 @@ function finishTask(run: LeaseRun, row: PlayedRow): void {
     said === 'agrees' &&
     isCalm &&
     past['lock']?.worker === who &&
+    !hasCrossedRenewal(run, past['lock']) &&
     context.limits.counts('givesUp')
   )
     failMissingLease(run, 'the next worker', past);

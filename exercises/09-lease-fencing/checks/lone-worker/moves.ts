@@ -6,6 +6,7 @@ import { LARGE } from '../../../shared/variants.ts';
 import { answerMs, leaseMs, Ledger, type Lock, type Message, Worker } from '../../lease-fencing.ts';
 import { FOREVER_MS, HOUR_MS, messages, works, type World } from '../cluster.ts';
 import { type Change, conflicts, etagOf, Store } from '../store.ts';
+import { awaitDeferredWork } from '../deferred-work.ts';
 import type { Limits } from '../limits.ts';
 import type { LeaseProtocol } from '../state.ts';
 import { Monitor } from './monitor.ts';
@@ -118,9 +119,12 @@ export class Walk {
       this.moves['gets through']();
       this.#passTime(answerMs + TICK_MS);
     },
-    finishes: () =>
-      isRunning(this.#world.trace, 'anna', 'work') &&
-      this.#world.fire('anna', 'work').runFor(GIVE_UP_MS),
+    finishes: () => {
+      if (!isRunning(this.#world.trace, 'anna', 'work')) return false;
+      this.#world.fire('anna', 'work').runFor(GIVE_UP_MS);
+      awaitDeferredWork(this.#world, 'anna', (ms) => this.#world.runFor(ms));
+      return true;
+    },
     // Time passes until her timer 'renew' has run out, so the next move meets whatever she has put off there.
     'renewal is due': () => {
       const { trace, nowMs } = this.#world;

@@ -4,6 +4,7 @@ import { hangs, type TraceEvent, unexpected } from '#harness';
 import { when } from '../../../shared/wording.ts';
 import { answerMs, leaseMs, type Message, renewMs } from '../../lease-fencing.ts';
 import type { World } from '../cluster.ts';
+import { hasCrossedRenewal } from '../deferred-work.ts';
 import { failReusedToken } from '../invariants.ts';
 import type { Limit, Limits } from '../limits.ts';
 import type { Past } from '../state.ts';
@@ -118,6 +119,7 @@ function noticesTakeover({ world, past, faults }: Observed, held: TraceEvent): v
 /** When her work is done, she frees the lock. */
 function givesUp(run: Observed, { note: done, underWay }: Done): void {
   if (run.world.nowMs - done.at < answerMs) return;
+  if (hasCrossedRenewal(run.world, run.past['lock']!)) return;
   if (underWay) return givesUpDuring(run, underWay, done);
   const { request } = run.anna;
   // An earlier fault is no excuse if she knew that the lease was hers, and didn't even try.
