@@ -1,5 +1,5 @@
 // What the tables and walks allow for code that leaves its reactions to short timers (docs/process.md).
-import { GRACE_MS } from '#harness';
+import { GRACE_MS, type Trace } from '#harness';
 import { findDeferredWork } from '../../shared/deferred-work.ts';
 import type { Message } from '../lease-fencing.ts';
 import { GIVEN_TIMERS, type World } from './cluster.ts';
@@ -14,7 +14,9 @@ const STEP_MS = 10;
 export function awaitDeferredWork(world: World, id: string, passTime: (ms: number) => void): void {
   const isBusy = () =>
     [id, 'ledger'].some(
-      (each) => findDeferredWork(world, each, GIVEN_TIMERS) || hasJustWorked(world, each),
+      (each) =>
+        findDeferredWork(world, each, GIVEN_TIMERS) ||
+        hasWorkedSince(world.trace, each, world.nowMs - STEP_MS),
     );
   for (let ms = 0; ms < MAX_WAIT_MS && isBusy(); ms += STEP_MS) passTime(STEP_MS);
 }
@@ -29,15 +31,16 @@ export function hasCrossedRenewal({ trace }: World, lock: Action): boolean {
   const isOwn = ({ process }: { readonly process: string }) => process === lock.worker;
   const done = trace.all('note').findLast((note) => isOwn(note) && note.text === 'done');
   if (!done || Math.abs(done.at - lock.at) > GRACE_MS + STEP_MS) return false;
+  if (!hasWorkedSince(trace, lock.worker, done.at - STEP_MS)) return false;
   return trace.all('send').some((sent) => {
     const message = sent.message as Message;
     return sent.index > done.index && isOwn(sent) && message.type === 'PUT' && !message.lock.holder;
   });
 }
 
-/** Whether a short timer of a process has run out so recently that what it has sent may be on its way. */
-function hasJustWorked({ trace, nowMs }: World, id: string): boolean {
-  for (let index = trace.length - 1; index >= 0 && trace.timeAt(index) > nowMs - STEP_MS; index--) {
+/** Whether a process has done some work that it had left to a short timer, later than this time. */
+function hasWorkedSince(trace: Trace, id: string, ms: number): boolean {
+  for (let index = trace.length - 1; index >= 0 && trace.timeAt(index) > ms; index--) {
     const event = trace.at(index);
     if (event.kind !== 'timeout' || event.process !== id || GIVEN_TIMERS.includes(event.timer))
       continue;

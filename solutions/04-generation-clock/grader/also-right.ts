@@ -127,4 +127,25 @@ export default alsoRight(
       ],
     ],
   },
+  {
+    'gives each answer a timer of its own, so that a later one may leave first': [
+      [
+        '  keep(generation: number): void {',
+        `  held: Record<string, [ProcessId, Message]> = {};
+
+  override send(to: ProcessId, message: Message): void {
+    const timer = [message.type, message.generation, to].join(' ');
+    this.held[timer] = [to, message];
+    this.setTimer(timer, message.type === 'promise' ? 20 : 2);
+  }
+
+  override timeout(timer: string): void {
+    super.send(...this.held[timer]!);
+    delete this.held[timer];
+  }
+
+  keep(generation: number): void {`,
+      ],
+    ],
+  },
 );

@@ -243,4 +243,24 @@ interface Task {`,
       ],
     ],
   },
+  {
+    'decides 3 ms after its GET': [
+      [
+        'onGet(answer: GetAnswer): void {',
+        `seen: GetAnswer | undefined;
+
+  onGet(answer: GetAnswer): void {
+    this.seen = answer;
+    this.setTimer('decide', 3);
+  }
+
+  decide(answer: GetAnswer): void {
+    this.seen = undefined;`,
+      ],
+      [
+        "if (timer === 'renew') this.renew();",
+        "if (timer === 'renew') this.renew();\n    if (timer === 'decide' && this.seen && task) this.decide(this.seen);",
+      ],
+    ],
+  },
 );
