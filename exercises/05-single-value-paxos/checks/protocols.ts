@@ -61,7 +61,7 @@ export function protocolsWith(invariants: Invariants) {
 
   /** Tables judge the whole cluster. Generated runs go by what a proposer has heard, so they judge no acceptor. */
   const clusterOf = (proposerKind: typeof Proposer) => {
-    const examples = new Protocol({
+    const examples = new Protocol<Message, string, State>({
       ...whole,
       cluster: (size) => clusterWithRival(size, { proposerKind }),
       invariants: {

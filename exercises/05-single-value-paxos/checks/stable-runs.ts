@@ -1,7 +1,15 @@
 // The runs of the liveness properties: a proposer that's left alone after the faults, and two that interrupt each other.
 // A parameter `judge` is the protocol that judges only proposers.
-import { breaksRule, cover, declareRules, GRACE_MS, hangs } from '#harness';
-import { percentsOf, same, waitUntil } from '#harness';
+import {
+  breaksRule,
+  cover,
+  declareRules,
+  GRACE_MS,
+  hangs,
+  percentsOf,
+  same,
+  waitUntil,
+} from '#harness';
 import type { FaultPlan, ProcessId, Simulation, Situations, Trace, TraceEvent } from '#harness';
 import { Acceptor, compare, lowest, type Message } from '../single-value-paxos.ts';
 import type { GivenMessage } from './messages.ts';
