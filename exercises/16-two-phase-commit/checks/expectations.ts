@@ -1,7 +1,7 @@
 // Compares a table's cells with what the servers have done about the current transaction, `run.context.tx`. Where a
 // function takes `after`, those words name the row in its sentence. `since` is where the row begins in the trace.
 import { ANY, fails, hangs, type ProcessId, stuck } from '#harness';
-import { agency, participants } from './cluster.ts';
+import { agency } from './cluster.ts';
 import { neverFinished } from './liveness.ts';
 import { allActions, type CommitRun, earlier } from './state.ts';
 
@@ -51,11 +51,16 @@ export function expectFinish(run: CommitRun, id: ProcessId, cell: string, after:
   stuck(sentence, run.trace, ...marks);
 }
 
+/** A participant that the coordinator hasn't asked to prepare, if there is one. */
+export function findUnasked({ history, context }: CommitRun): ProcessId | undefined {
+  return history.members.find((peer) => !history.last('prepare', { tx: context.tx, peer }));
+}
+
 /** The coordinator has to ask each participant to prepare. */
 export function expectPrepares(run: CommitRun): void {
   const { tx } = run.context;
   expectSoon(run, agency, () => {
-    const missed = participants.find((peer) => !run.history.last('prepare', { tx, peer }));
+    const missed = findUnasked(run);
     return missed && `began ${tx}, but sent ${missed} no prepare`;
   });
 }

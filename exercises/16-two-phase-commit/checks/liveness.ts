@@ -109,7 +109,15 @@ export function neverFinished(
   if (!asked) return because('no decision arrived, and it never asked for one');
   const isAsking =
     asked.at > (trace.events.at(-1)?.at ?? 0) - STILL_ASKING_MS && asked.at > CALM_MS;
-  const isAnswered = since.some(({ kind, cause }) => kind === 'send' && cause === heard?.index);
+  // An answer may be left to a timer, so the one for the last inquiry needn't have gone out yet.
+  const isAnswered = since.some(
+    (event) =>
+      event.kind === 'send' &&
+      event.from === agency &&
+      event.to === id &&
+      (event.message as Message).tx === tx &&
+      event.at > asked.at - STILL_ASKING_MS,
+  );
   if (heard && isAsking && !isAnswered) return because(`${agency} doesn't answer it`, heard);
   if (heard && isAsking) return because(`${agency}'s answers don't bring it the decision`, heard);
   return because(`no decision arrived, and it stopped asking${when(asked)}`, asked);

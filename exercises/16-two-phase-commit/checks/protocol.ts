@@ -40,6 +40,14 @@ export function protocolsWith(
     invariants: { ...supporting, atomicity },
     obligations: [],
     verbs,
+    // A crash may keep a prepare or a yes from going out, and then nobody can react to it. An abort needs no cause,
+    // because a coordinator may give up at any time.
+    causes: {
+      vote: ({ by, tx }, history) => history.last('prepare', { peer: by, tx }),
+      inquiry: ({ by, tx }, history) => history.last('prepare', { peer: by, tx }),
+      decision: ({ peer, tx, outcome }, history) =>
+        outcome === 'abort' || history.last('vote', { by: peer, tx, vote: 'yes' }),
+    },
     context: () => ({ tx: '' }),
   };
   const stubs = Object.fromEntries(participants.map((id) => [id, StubPeer]));

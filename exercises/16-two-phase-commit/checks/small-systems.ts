@@ -1,5 +1,6 @@
 // Model checking: every order of events, in a cluster that's small enough for that.
-import { covered, type Exploration, GRACE_MS } from '#harness';
+import { covered, type Exploration } from '#harness';
+import { deferredWork } from '../../shared/deferred-work.ts';
 import { cluster, participants, type Server } from './cluster.ts';
 import { type CommitProtocol, initial, type State } from './state.ts';
 
@@ -19,7 +20,7 @@ export function small(
     // The search stops after `firstStates` states, but not before it has tried all runs of `deepEnough` steps.
     firstStates: 30_000,
     deepEnough: 8,
-    deferredWork: { isDeferred: (_timer, ms) => ms <= GRACE_MS },
+    deferredWork,
     ...budgets,
     watch: {
       kinds: ['send', 'note'],

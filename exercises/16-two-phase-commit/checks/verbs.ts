@@ -9,6 +9,7 @@ import {
   expectFinish,
   expectPrepares,
   expectVote,
+  findUnasked,
   hasFinished,
 } from './expectations.ts';
 import type { CommitRun } from './state.ts';
@@ -60,6 +61,8 @@ export const verbs = [
     run.context.tx = tx;
     call(run, agency, begins(tx));
     if (answers.get(agency) === 'prepares') expectPrepares(run);
+    // Participants can only vote once they've been asked, so later rows need the prepares even without a cell.
+    else run.until(() => !findUnasked(run));
   }),
   verb('{who} is full', (run, { who }) => call(run, who, setsRoom(false))),
   verb('{who} has room', (run, { who }) => call(run, who, setsRoom(true))),

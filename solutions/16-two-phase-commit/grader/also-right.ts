@@ -125,6 +125,45 @@ export default alsoRight(
       ],
   },
   {
+    'records a transaction until it commits, which is presumed commit': [
+      [
+        '  /** TODO 4',
+        `  /** Those that an earlier life has left here are aborted, because their votes are gone. */
+  uncommitted = this.disk.read<Tx[]>('uncommitted') ?? [];
+
+  record(uncommitted: Tx[]): void {
+    this.uncommitted = uncommitted;
+    this.disk.write('uncommitted', uncommitted);
+    this.disk.flush();
+  }
+
+  /** TODO 4`,
+      ],
+      [
+        BEGINS,
+        `this.record([...this.uncommitted, tx]);\n    this.yeses[tx] = new Set();\n    ${BEGINS}`,
+      ],
+      [
+        'const yeses = (this.yeses[tx] ??= new Set());',
+        'const yeses = this.yeses[tx];\n    if (!yeses) return;',
+      ],
+      [
+        'const outcome = this.outcomes[tx];',
+        "const outcome = this.uncommitted.includes(tx) ? 'abort' : 'commit';",
+      ],
+      [PRESUMES, "if (this.yeses[tx]) this.decide(tx, 'abort');"],
+      [
+        `if (this.outcomes[tx] !== undefined) return;
+    this.outcomes[tx] = outcome;
+    this.disk.write('outcomes', this.outcomes);
+    this.disk.flush();`,
+        `if (!this.yeses[tx]) return;
+    delete this.yeses[tx];
+    if (outcome === 'commit') this.record(this.uncommitted.filter((each) => each !== tx));`,
+      ],
+    ],
+  },
+  {
     'saves no outcome, and asks again after a restart': [FINISHES, 'this.finish(tx, outcome);'],
   },
   {

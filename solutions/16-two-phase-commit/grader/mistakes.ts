@@ -276,6 +276,33 @@ export default mistakes({
     lesson:
       'A crash takes the votes and the timer. If the inquiry leads to no decision, nothing will.',
   },
+  'presumes commit, without a record of the beginning': {
+    edit: [
+      ['this.setTimer(tx, voteMs);', 'this.setTimer(tx, voteMs);\n    this.yeses[tx] = new Set();'],
+      [
+        PRESUMES,
+        "if (outcome === undefined) this.decide(tx, this.yeses[tx] ? 'abort' : 'commit');",
+      ],
+    ],
+    breaks: 'answer',
+    lesson:
+      'After a crash, a transaction that was still waiting for votes has no record either. Presumed commit has to save one before it sends a prepare.',
+  },
+  'presumes commit, and records the beginning after its prepares': {
+    edit: [
+      [
+        'this.setTimer(tx, voteMs);',
+        'this.setTimer(tx, voteMs);\n    this.disk.write(tx, true);\n    this.disk.flush();',
+      ],
+      [
+        PRESUMES,
+        "if (outcome === undefined) this.decide(tx, this.disk.read(tx) ? 'abort' : 'commit');",
+      ],
+    ],
+    breaks: 'crash-anywhere',
+    lesson:
+      'After a crash in between, a participant asks about a transaction without a record, and hears commit although another was never asked.',
+  },
   'has room for a hundred decisions': {
     edit: [
       SAVES,
