@@ -147,8 +147,10 @@ function holdUpPiano(meanwhile: (world: Simulation) => void): Simulation {
 
 example(
   'consumer-crash',
-  'Wherever the consumer crashes, its revenue stays right.',
+  "The consumer's revenue is right, both without a crash and wherever it crashes.",
   { points: 15 },
+  // A run without a crash comes first, so a counterexample only has a crash if that matters.
+  () => finish(place(begin(withConsumer), tea, jam)),
   () =>
     crashAtEachPoint('consumer', withConsumer, (world) => {
       restarts(place(world, tea, jam).runFor(450), 'consumer');

@@ -37,8 +37,11 @@ export function checkSequence(trace: Trace): void {
   }
 }
 
-/** The revenue never falls, and has each order before the consumer's offset once. */
-export function checkRevenue(trace: Trace): void {
+/**
+ * The revenue never falls, and has each order before the consumer's offset once. It may lag behind the offset for a
+ * while, as in a consumer that counts in batches, if it has caught up by the end of the run.
+ */
+export function checkRevenue(trace: Trace, finalRevenue: number | undefined): void {
   const appends = findNotes(trace, 'appended');
   const events = appends.map(({ about }) => about.appended);
   const ids = events.map(({ id }) => id);
@@ -47,28 +50,47 @@ export function checkRevenue(trace: Trace): void {
     dueAt.push(dueAt[offset]! + (ids.indexOf(id) === offset ? price : 0));
 
   const crashes = trace.all('crash');
+  const fail = (report: Note, what: string, ...at: Note[]) => {
+    const crash = crashes.findLast(({ index }) => index < report.index);
+    violated(`consumer ${what}.`, trace, ...at, crash, report);
+  };
+  const compare = ({ about: { revenue, offset } }: Note) =>
+    `has a revenue of ${revenue} before offset ${offset}, but should have ${dueAt[offset]}${listPrices(events.slice(0, offset))}`;
+
   const reports = findNotes(trace, 'revenue');
+  let lastRight: Note | undefined;
   for (const [i, report] of reports.entries()) {
     const { revenue, offset } = report.about;
     const before = reports[i - 1]?.about.revenue ?? 0;
-    const crash = crashes.findLast(({ index }) => index < report.index);
-    const fail = (what: string, ...at: Note[]) =>
-      violated(`consumer ${what}.`, trace, ...at, crash, report);
-    if (revenue < before) fail(`let its revenue fall from ${before} to ${revenue}`);
+    if (revenue < before) fail(report, `let its revenue fall from ${before} to ${revenue}`);
     // The revenue of a later offset is right, too, because a consumer may read the log again.
-    if (dueAt.includes(revenue, offset)) continue;
-    if (!(offset in dueAt)) fail(`moved to offset ${offset}, which is outside the log`);
-    const last = offset - 1;
-    const first = ids.indexOf(ids[last]!);
-    if (first < last && revenue - before === events[last]?.price)
-      fail(
-        `counted ${ids[last]} twice, at offsets ${first} and ${last}`,
-        appends[first]!,
-        appends[last]!,
-      );
-    const due = `${dueAt[offset]}${listPrices(events.slice(0, offset))}`;
-    fail(`has a revenue of ${revenue} before offset ${offset}, but should have ${due}`);
+    if (dueAt.includes(revenue, offset)) {
+      lastRight = report;
+      continue;
+    }
+    if (!(offset in dueAt)) fail(report, `moved to offset ${offset}, which is outside the log`);
+    const excess = revenue - dueAt[offset]!;
+    if (excess < 0) continue;
+    const newFrom = Math.min(lastRight?.about.offset ?? 0, offset - 1);
+    const copy = events.findLastIndex(
+      ({ id, price }, at) =>
+        at >= newFrom && at < offset && price === excess && ids.indexOf(id) < at,
+    );
+    if (copy < 0) fail(report, compare(report));
+    const first = ids.indexOf(ids[copy]!);
+    const twice = `counted ${ids[copy]} twice, at offsets ${first} and ${copy}`;
+    fail(report, twice, appends[first]!, appends[copy]!);
   }
+
+  const lagging = reports.filter(({ index }) => index > (lastRight?.index ?? -1));
+  if (lagging.length === 0 || finalRevenue === dueAt[lagging.at(-1)!.about.offset]) return;
+  // A batch that was still open is lost in a crash, so then the report after that crash is the one to show.
+  const crash = crashes.find(
+    ({ process, index }) => process === 'consumer' && index > (lastRight?.index ?? -1),
+  );
+  const afterCrash = crash && lagging.find(({ index }) => index > crash.index);
+  const shown = afterCrash?.about.revenue === lagging[0]!.about.revenue ? afterCrash : lagging[0]!;
+  fail(shown, `${compare(shown)}, and it never makes up for that`);
 }
 
 const MAX_LISTED_PRICES = 4;

@@ -11,7 +11,7 @@ import {
   type Simulation,
 } from '#harness';
 import { crashInLongLife } from '../../shared/long-lives.ts';
-import type { Message, Order, Shop } from '../transactional-outbox.ts';
+import type { Consumer, Message, Order, Shop } from '../transactional-outbox.ts';
 import { type Database, type shopAlone, withConsumer } from './cluster.ts';
 import { checkAllPublished, checkAtRest, checkRevenue, checkSequence } from './invariants.ts';
 
@@ -54,7 +54,8 @@ export function skipIds(world: Simulation): Simulation {
 export function finish(world: Simulation): void {
   const { trace, nowMs } = world.runFor(PATIENCE_MS + QUIET_MS);
   checkSequence(trace);
-  checkRevenue(trace);
+  const consumer = world.ids.includes('consumer') ? world.machine('consumer').instance : undefined;
+  checkRevenue(trace, (consumer as Consumer | undefined)?.revenue);
   checkAllPublished(trace);
   checkAtRest(trace, nowMs - QUIET_MS);
 }

@@ -31,6 +31,31 @@ export default alsoRight(
     ],
   },
   {
+    'moves its offset at once, and counts and saves a batch of records later': [
+      [
+        'if (offset !== this.offset) return;',
+        `if (offset !== this.offset) return;
+    this.offset = offset + 1;
+    this.batch.push(event);
+  }
+
+  batch: Order[] = [];
+
+  closeBatch(): void {
+    if (this.batch.length === 0) return;`,
+      ],
+      [
+        'if (!this.counted.includes(event.id)) {',
+        'for (const event of this.batch.splice(0)) {\n      if (this.counted.includes(event.id)) continue;',
+      ],
+      ['    }\n    this.offset = offset + 1;', '    }'],
+      [
+        "this.send('log', { type: 'fetch'",
+        "this.closeBatch();\n    this.send('log', { type: 'fetch'",
+      ],
+    ],
+  },
+  {
     'selects from its oldest gap, and looks at its confirmations at the next poll': [
       [
         '  /** TODO 2',
