@@ -22,6 +22,11 @@ export interface State {
   readonly shards: Readonly<Record<ShardId, Ownership>>;
   /** By `nameOf`. */
   readonly requests: Readonly<Record<string, Request>>;
+  /**
+   * The unanswered requests that have reached a server which didn't own their shard, oldest first. It may have queued
+   * them, and get the shard before it looks at them.
+   */
+  readonly early: readonly { readonly server: ProcessId; readonly name: string }[];
   /** By counter. A request without a reply may have counted or not, so there can be several. */
   readonly outcomes: Readonly<Record<string, readonly Outcome[]>>;
   /** For each server and each key of its disk: the counters that are named there. */
@@ -33,6 +38,7 @@ export const initial = (): State => ({
     Object.entries(FIRST_OWNERS).map(([id, owner]) => [id, { owner, move: 0, phase: 'serving' }]),
   ) as State['shards'],
   requests: {},
+  early: [],
   outcomes: Object.fromEntries(KEYS.map((key) => [key, [{ value: 0, replies: {} }]])),
   disks: {},
 });
@@ -42,7 +48,9 @@ export function next(state: State, fact: Fact<Message>): State {
     case 'got request':
       return afterRequest(state, fact);
     case 'reply':
-      return afterReply(state, fact);
+      return afterReply(afterAnswer(state, fact), fact);
+    case 'wrong-server':
+      return afterAnswer(state, fact);
     case 'got freeze':
     case 'frozen':
     case 'got install':
@@ -65,14 +73,19 @@ export function next(state: State, fact: Fact<Message>): State {
   }
 }
 
-/** A request that arrives at the owner may count from now on, so each outcome gets a twin in which it has. */
 function afterRequest(state: State, fact: Fact<Message, 'got request'>): State {
   const { by, seq, key, amount } = fact;
   const name = nameOf(fact);
   const requests = state.requests[name]
     ? state.requests
     : { ...state.requests, [name]: { seq, key, amount } };
-  if (!mayServe(state, by, key)) return { ...state, requests };
+  if (mayServe(state, by, key)) return letCount({ ...state, requests }, name);
+  return { ...state, requests, early: [...state.early, { server: by, name }] };
+}
+
+/** A request that its shard's owner has got may count from now on, so each outcome gets a twin in which it has. */
+function letCount(state: State, name: string): State {
+  const { key, amount } = state.requests[name]!;
   const before = state.outcomes[key]!;
   const counted = before
     .filter(({ replies }) => !(name in replies))
@@ -81,7 +94,15 @@ function afterRequest(state: State, fact: Fact<Message, 'got request'>): State {
       replies: { ...replies, [name]: value + amount },
     }))
     .filter((outcome) => !before.some((each) => name in each.replies && same(each, outcome)));
-  return { ...state, requests, outcomes: { ...state.outcomes, [key]: [...before, ...counted] } };
+  return { ...state, outcomes: { ...state.outcomes, [key]: [...before, ...counted] } };
+}
+
+/** A request that has its answer is no longer in that server's queue. */
+function afterAnswer(state: State, answer: Fact<Message, 'reply' | 'wrong-server'>): State {
+  const at = state.early.findIndex(
+    ({ server, name }) => server === answer.by && name === nameOf(answer),
+  );
+  return at < 0 ? state : { ...state, early: state.early.toSpliced(at, 1) };
 }
 
 /** Keeps the outcomes that fit a reply. */
@@ -109,9 +130,12 @@ function afterStep(state: State, { type, by, shard, move }: StepFact): State {
   const [before, phase] = PHASES[type];
   if (old?.phase !== before) return state;
   const isDue = type === 'got freeze' ? move > old.move : move === old.move;
-  return isDue
-    ? { ...state, shards: { ...state.shards, [shard]: { owner: by, move, phase } } }
-    : state;
+  if (!isDue) return state;
+  const moved = { ...state, shards: { ...state.shards, [shard]: { owner: by, move, phase } } };
+  if (type !== 'got install') return moved;
+  return state.early
+    .filter(({ server, name }) => server === by && shardOf(state.requests[name]!.key) === shard)
+    .reduce((now, { name }) => letCount(now, name), moved);
 }
 
 function withDisk(state: State, id: ProcessId, changed: State['disks'][string]): State {

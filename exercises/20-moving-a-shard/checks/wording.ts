@@ -1,5 +1,5 @@
 // The sentences of violations. Each names the event that probably caused it.
-import type { Fact, ProcessId, Rule } from '#harness';
+import { type Fact, GRACE_MS, type ProcessId, type Rule } from '#harness';
 import { when } from '../../shared/wording.ts';
 import { type Message, type ShardId, shardOf } from '../moving-a-shard.ts';
 import { countersOnDisk, nameOf, type ShardHistory } from './state.ts';
@@ -11,9 +11,17 @@ const STEPS = ['got freeze', 'got install', 'got drop'] as const;
 const newest = (facts: readonly (Event | undefined)[]) =>
   facts.filter((each) => each !== undefined).toSorted((a, b) => b.index - a.index)[0];
 
+/** Whether a short timer has run out. Its work is only the reaction to an earlier event, so that one is the cause. */
+function isDeferredWork(fact: Event | undefined, history: ShardHistory): boolean {
+  if (fact?.type !== 'timeout') return false;
+  const sets = history.all('timer-set', { by: fact.by, timer: fact.timer });
+  return (sets.findLast(({ index }) => index < fact.index)?.ms ?? Infinity) <= GRACE_MS;
+}
+
 /** Words for an event that may have confused a server: `the drop of move 1 arrived late`. Undefined for a step that's due. */
 function describeSurprise(fact: Event | undefined, shard: ShardId, history: ShardHistory) {
   if (fact?.type === 'crash') return 'a restart';
+  if (isDeferredWork(fact, history)) return undefined;
   if (fact?.type === 'timeout') return `its timer '${fact.timer}' ran out`;
   if (!fact || !('move' in fact)) return undefined;
   const { type, by, move } = fact as Fact<Message, (typeof STEPS)[number]>;
@@ -92,10 +100,16 @@ export function erased(change: Event, key: string, history: ShardHistory): Viola
   const { by } = change;
   if (change.type === 'forgot')
     return [`${by} lost ${key} in a crash, because it had confirmed what it hadn't flushed.`];
-  const cause = newest([...STEPS, 'timeout' as const].map((type) => history.causeOf(change, type)));
+  const handled = newest(
+    [...STEPS, 'timeout' as const].map((type) => history.causeOf(change, type)),
+  );
+  const isLater = isDeferredWork(handled, history);
+  // Several steps may have waited for that timer, and one for this shard is the likeliest cause.
+  const steps = STEPS.map((type) => history.last(type, { by, shard }));
+  const cause = isLater ? newest(steps) : handled;
   const words = describeSurprise(cause, shard, history);
   const copies = history.members.filter((id) => countersOnDisk(history.state, id).includes(key));
-  const did = `${by} deleted ${key} from its disk${words ? ` when ${words}` : ''}`;
+  const did = `${by} deleted ${key} from its disk${words ? ` ${isLater ? 'after' : 'when'} ${words}` : ''}`;
   const sentence = `${did}, although ${whyOwner(by, shard, history)}.`;
   const only = copies.length > 1 ? 'the only copy that counts' : 'the only copy';
   return [`${sentence} That was ${only}.`, ...(cause ? [cause] : [])];

@@ -67,6 +67,25 @@ ${FIRST_HANDLER}`,
     'answers every freeze, with whatever it has': ['if (move < mine.move) return;', ''],
   },
   {
+    'queues requests for a moment, but obeys the controller at once': [
+      ['return this.onRequest(message, from);', 'return this.enqueue(message, from);'],
+      [
+        FIRST_HANDLER,
+        `  queue: [Request, ProcessId][] = [];
+
+  enqueue(request: Request, client: ProcessId): void {
+    if (this.queue.push([request, client]) === 1) this.setTimer('queue', 5);
+  }
+
+  override timeout(): void {
+    for (const [request, client] of this.queue.splice(0)) this.onRequest(request, client);
+  }
+
+${FIRST_HANDLER}`,
+      ],
+    ],
+  },
+  {
     "flushes in groups, and holds its answers back until then, like PostgreSQL's group commit": [
       [SAVES, "this.disk.write('state', this.state);"],
       [
