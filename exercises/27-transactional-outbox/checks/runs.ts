@@ -13,7 +13,13 @@ import {
 import { crashInLongLife } from '../../shared/long-lives.ts';
 import type { Consumer, Message, Order, Shop } from '../transactional-outbox.ts';
 import { type Database, type shopAlone, withConsumer } from './cluster.ts';
-import { checkAllPublished, checkAtRest, checkRevenue, checkSequence } from './invariants.ts';
+import {
+  checkAllPublished,
+  checkAtRest,
+  checkRevenue,
+  checkSequence,
+  findNotes,
+} from './invariants.ts';
 
 /** The time that the lesson allows for finishing, and how long the log then has to stay as it is. */
 const PATIENCE_MS = 10_000;
@@ -53,11 +59,19 @@ export function skipIds(world: Simulation): Simulation {
 /** Gives the processes time to finish, and then judges the whole run. */
 export function finish(world: Simulation): void {
   const { trace, nowMs } = world.runFor(PATIENCE_MS + QUIET_MS);
+  updateReport(world);
   checkSequence(trace);
-  const consumer = world.ids.includes('consumer') ? world.machine('consumer').instance : undefined;
-  checkRevenue(trace, (consumer as Consumer | undefined)?.revenue);
+  checkRevenue(trace);
   checkAllPublished(trace);
   checkAtRest(trace, nowMs - QUIET_MS);
+}
+
+/** The given code only reports after a record. If the consumer has counted since then, this makes it report once more. */
+function updateReport(world: Simulation): void {
+  const last = findNotes(world.trace, 'revenue').at(-1)?.about;
+  const consumer = last && (world.machine('consumer').instance as Consumer | undefined);
+  if (consumer && (consumer.revenue !== last.revenue || consumer.offset !== last.offset))
+    world.call('consumer', 'reports', () => consumer.report()).runFor(0);
 }
 
 /** Plays a script again and again, with a crash after each message, write and flush of one process in turn. */

@@ -49,6 +49,7 @@ export default alsoRight(
         'for (const event of this.batch.splice(0)) {\n      if (this.counted.includes(event.id)) continue;',
       ],
       ['    }\n    this.offset = offset + 1;', '    }'],
+      ['this.disk.flush();', 'this.disk.flush();\n    this.report();'],
       [
         "this.send('log', { type: 'fetch'",
         "this.closeBatch();\n    this.send('log', { type: 'fetch'",
