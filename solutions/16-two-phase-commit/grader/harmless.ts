@@ -35,6 +35,11 @@ export default [
       'The coordinator logs each beginning, so after a restart it decides every open transaction by itself.',
   },
   {
+    design: 'presumed commit',
+    mistakes: ['forgets a decision after a week'],
+    because: 'It answers from its list of uncommitted transactions, which that timer leaves alone.',
+  },
+  {
     design: 'saves no outcome',
     mistakes: ['prepares a transaction that it has aborted already'],
     because: 'It keeps no record of the abort, so it is in doubt after the late prepare, and asks.',
