@@ -3,24 +3,14 @@
 import { describe, expect, test } from 'vitest';
 import { applyMistake } from '../../teaching/mutation-testing/mistakes.ts';
 import type { Exercise } from '../../workspace/exercises/catalog.ts';
-import { loadData } from '../../workspace/exercises/data-in.ts';
 import { knownMistakes, type TitledMistake } from '../../workspace/exercises/known-mistakes.ts';
-import { graderFile } from '../../workspace/exercises/places.ts';
 import { type RightAnswer, rightAnswers } from '../../workspace/exercises/right-answers.ts';
 import { ourExercises } from './asked.ts';
 import { guaranteesOf } from './guarantees-of.ts';
+import { type Harmless, loadHarmless } from './harmless.ts';
 import { judgeOnce } from './judge-once.ts';
+import { REWRITES } from './rewrites.ts';
 import { isSample } from './sample.ts';
-
-/** An entry of an exercise's `grader/harmless.ts`: edits that are mistakes in our solution, but not in another design. */
-interface Harmless {
-  /** Words from the title of that right answer, or the name of its file. */
-  readonly design: string;
-  /** The titles of the known mistakes. */
-  readonly mistakes: readonly string[];
-  /** What makes up for them in that design. */
-  readonly because: string;
-}
 
 /** A right answer with a known mistake in it. */
 interface Mutant extends TitledMistake {
@@ -31,8 +21,9 @@ interface Mutant extends TitledMistake {
 describe.each(ourExercises)('$id', async (exercise) => {
   const [solution, ...answers] = await rightAnswers(exercise);
   const mistakes = await knownMistakes(exercise);
-  const harmless =
-    (await loadData<readonly Harmless[]>(exercise, graderFile(exercise, 'harmless.ts'))) ?? [];
+  const harmless = (await loadHarmless(exercise)).filter(
+    ({ design }) => !REWRITES.some(({ name }) => name === design),
+  );
   const designs = answers
     .map((answer) => ({ ...answer, mutants: mutantsOf(solution!, answer, mistakes, harmless) }))
     .filter(({ mutants }) => mutants.length > 0);

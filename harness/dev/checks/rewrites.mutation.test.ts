@@ -12,6 +12,7 @@ import { filesOf } from '../verify/files.ts';
 import { ourExercises } from './asked.ts';
 import { DEADLINES } from './deadlines.ts';
 import { guaranteesOf } from './guarantees-of.ts';
+import { loadHarmless } from './harmless.ts';
 import { judgeOnce } from './judge-once.ts';
 import { type Rewrite, REWRITES, rewritten } from './rewrites.ts';
 import { isSample } from './sample.ts';
@@ -19,6 +20,7 @@ import { isSample } from './sample.ts';
 describe.each(ourExercises)('$id', async (exercise) => {
   const solution = solutionOf(exercise);
   const classics = (await knownMistakes(exercise)).filter(({ classic }) => classic);
+  const harmless = await loadHarmless(exercise);
   const deadlines = DEADLINES.filter((each) => exercise.id.startsWith(each.exercise));
 
   test('its lesson states its deadlines', () => {
@@ -45,7 +47,7 @@ describe.each(ourExercises)('$id', async (exercise) => {
     });
 
     const judged = classics.filter((_, place) => !isSample || place === nth % classics.length);
-    test.for(judged)(`${rewrite.name}: $title is caught`, async (mistake) => {
+    test.for(judged)(`${rewrite.name}: $title is caught, if it does harm`, async (mistake) => {
       const code = rewritten(applyMistake(solution, mistake), rewrite)!;
       const guarantees = await guaranteesOf(exercise, exercise.solution, code);
       // A guarantee that the rewrite fails anyway would catch anything.
@@ -53,7 +55,12 @@ describe.each(ourExercises)('$id', async (exercise) => {
         .filter(({ id }) => !excused.includes(id))
         .toSorted((a, b) => Number(b.id === mistake.breaks) - Number(a.id === mistake.breaks))
         .some((each) => judgeOnce(each, { shrinks: false }).verdict === 'violated');
-      expect(isCaught || excused.includes(mistake.breaks)).toBe(true);
+      const isHarmless = harmless.some(
+        ({ design, mistakes }) => design === rewrite.name && mistakes.includes(mistake.title),
+      );
+      const advice =
+        'A mistake has to be caught, unless grader/harmless.ts says why it does no harm';
+      expect(isCaught || excused.includes(mistake.breaks), advice).toBe(!isHarmless);
     });
   }
 });

@@ -49,4 +49,9 @@ export default [
     mistakes: ['flushes later, but answers a repeated prepare at once'],
     because: 'Every vote waits for a flush, and so does the answer to a copy.',
   },
+  {
+    design: 'outbox',
+    mistakes: ['sends its decision before it saves it'],
+    because: 'The decision only leaves the outbox after the step that has flushed it.',
+  },
 ];
