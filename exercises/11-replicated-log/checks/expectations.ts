@@ -128,8 +128,10 @@ export function expectWrites(run: RaftRun, who: ProcessId, follower = who): void
 /** A client's last write has got this reply: `done`, `unknown`, or `ask s1` from a server that doesn't lead. */
 export function expectReply(run: RaftRun, who: ProcessId, expected: string): void {
   if (hasResigned(run)) impossible('a leader has stepped down');
-  const { id, peer, command } = run.history.last('Write', { by: who })!;
+  const { id, peer, command, at } = run.history.last('Write', { by: who })!;
   const findReply = () => run.history.last('WriteReply', { peer: who, id });
+  // The rows since the write may have waited so long for slow servers that its client has been told not to wait.
+  if (expected === 'done' && (findReply()?.at ?? 0) - at >= patienceMs) return;
   if (expected === 'unknown') run.runFor(2 * patienceMs).settle();
   // How soon a leader applies a write is a rule of its own, so a late 'done' passes here.
   const { outcome, leaderId } =

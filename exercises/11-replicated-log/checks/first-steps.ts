@@ -1,8 +1,8 @@
 // Rows that judge a leader by what it sends and saves, so that steps 1 and 2 get a verdict before any follower can answer.
 import { fails, isWritten, type ProcessId, unexpected } from '#harness';
-import { deliverEach } from '../../shared/deliveries.ts';
 import { awaitHeartbeat, catchUp, logInMemory, others, requireLeader } from './exchange.ts';
 import { expectWrites } from './expectations.ts';
+import { deliverEach } from './reactions.ts';
 import { type RaftRun, withoutNoOps } from './state.ts';
 import { showLog } from './wording.ts';
 

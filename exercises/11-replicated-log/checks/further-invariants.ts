@@ -2,6 +2,7 @@
 // function gets what a server does now, the history before that, and the state after it. For a violation, it returns a
 // sentence, and the earlier facts that show it. In a fact, `by` is the process that acts and `peer` the other end of its
 // message. `got X` is the arrival of an X. state.ts describes the state.
+import { GRACE_MS } from '#harness';
 import { when } from '../../shared/wording.ts';
 import { findDoubleVote, voteOf } from '../../shared/election-invariants.ts';
 import { voteIn } from '../../shared/election/facts.ts';
@@ -129,6 +130,10 @@ export const answersAreTrue: RaftRule = (reply, history, { logs, committed, appl
       write,
     ];
   if (outcome !== 'not leader' || !hasEntrySince(write, logs[by]!)) return;
+  // An answer that was held back may be for an earlier copy of the write, which came before the server's election.
+  const cameEarly = (copy: GotWrite) =>
+    copy.at >= reply.at - GRACE_MS && !history.stateBefore(copy).leads[by];
+  if (history.causeOf(reply, 'timeout') && copies().some((it) => it !== write && cameEarly(it))) return;
   if (wasDeferred(write, history) && areForEarlierWrites(write, logs[by]!, history)) return;
   return [
     `${by} took '${write.command}' into its log in term ${history.stateBefore(write).leads[by]}, but told ${peer}${when(reply)} that it doesn't lead. So the client writes it again, and the log may have it twice.`,

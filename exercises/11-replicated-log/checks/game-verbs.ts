@@ -1,10 +1,11 @@
 // The two rows that only the game has (`npm run catch 11`). Each is one heartbeat, so that players see followers learn of
 // a commit later. A cell predicts how many entries its server has applied afterwards, or that it refuses the leader.
 import { type PlayedRow, type ProcessId, violated } from '#harness';
-import { deliverEach, type Sent } from '../../shared/deliveries.ts';
+import type { Sent } from '../../shared/deliveries.ts';
 import { deviatesFromTables } from './deviations.ts';
 import { awaitHeartbeat, catchUp, knowsLaterTerm, reached, requireLeader } from './exchange.ts';
 import { expectLog, expectPrediction, expectWrites } from './expectations.ts';
+import { deliverEach } from './reactions.ts';
 import { isCopyOrOvertaken, lastIndexIn, type RaftRun } from './state.ts';
 import { verb } from './verbs.ts';
 import { showLog } from './wording.ts';

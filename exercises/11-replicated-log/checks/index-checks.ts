@@ -24,6 +24,8 @@ export class IndexCheckingServer extends RaftServer {
         error instanceof RuleBroken && (error.where?.includes('index-checks.ts') ?? true);
       throw isHere ? Object.assign(error, { where: attemptLine() }) : error;
     }
+    // A message that was held back beyond its term is about an earlier log.
+    if ('term' in message && message.term < this.currentTerm) return;
     if (message.type === 'AppendEntriesReply' && message.success) {
       checkIndex(this, 'said yes with the matchIndex', message.matchIndex);
     }

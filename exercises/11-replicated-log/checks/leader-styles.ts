@@ -60,8 +60,10 @@ abstract class RewritingLeader extends ScriptedServer {
   }
 
   protected override send(to: ProcessId, message: Message): void {
-    if (message.type !== 'AppendEntries' || this.#isStalled(to, message))
+    // If a request was held back beyond its term, the log that it came from may be gone.
+    if (message.type !== 'AppendEntries' || message.term < this.currentTerm)
       return super.send(to, message);
+    if (this.#isStalled(to, message)) return super.send(to, message);
     for (const each of this.rewritten(to, message)) super.send(to, each);
   }
 
@@ -129,6 +131,8 @@ class SmallBatchLeader extends RewritingLeader {
 /** Sends new entries only with heartbeats. Otherwise each of a thousand writes would resend all before it. */
 class HeartbeatOnlyLeader extends ScriptedServer {
   #isWrite = false;
+  /** By follower: when the last request went out, and where it began. */
+  readonly #last = new Map<ProcessId, string>();
 
   override receive(message: Message, from: ProcessId): void {
     this.#isWrite = message.type === 'Write';
@@ -137,7 +141,13 @@ class HeartbeatOnlyLeader extends ScriptedServer {
   }
 
   protected override send(to: ProcessId, message: Message): void {
-    if (!this.#isWrite || message.type !== 'AppendEntries') super.send(to, message);
+    if (message.type !== 'AppendEntries') return super.send(to, message);
+    if (this.#isWrite) return;
+    // A leader with a queue handles all writes in one later step, where only the first of its requests goes out.
+    const name = `${this.now()} ${message.term} ${message.prevLogIndex}`;
+    if (this.#last.get(to) === name && message.entries.length > 1) return;
+    this.#last.set(to, name);
+    super.send(to, message);
   }
 }
 

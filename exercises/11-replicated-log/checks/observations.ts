@@ -28,8 +28,10 @@ export type Action = { readonly server: ProcessId } & (
       readonly index: number;
       readonly entry: Entry;
       readonly term: number;
+      /** Whether its disk only catches up with the log with which it has campaigned. */
+      readonly catchesUp: boolean;
     }
-  /** It says yes to a leader: their logs are the same up to `index`. */
+  /** It says yes to the leader of its term: their logs are the same up to `index`. */
   | {
       readonly does: 'confirms';
       readonly index: number;
@@ -97,7 +99,9 @@ function actionsIn(fact: RaftFact, history: RaftHistory, next: State): readonly 
   switch (fact.type) {
     case 'AppendEntriesReply': {
       const { success, matchIndex: index, peer: leader, term } = fact;
-      return success ? [{ server, does: 'confirms', index, leader, term }] : NO_ACTIONS;
+      // A yes that has waited to be sent was decided in its own term. A later leader may have replaced the entries since.
+      const isCurrent = term >= next.terms[server]!;
+      return success && isCurrent ? [{ server, does: 'confirms', index, leader, term }] : NO_ACTIONS;
     }
     case 'note':
       return actionsInNote(fact, history.state, next);
@@ -135,6 +139,7 @@ function actionsInSave(write: RaftFact, history: RaftHistory, next: State): read
     does: 'removes',
     index,
     entry: oldLog[index - 1]!,
+    catchesUp: history.state.unsaved[server] !== null,
     // A getter, because only an invariant that's about to fail may search the history: the model checker has none.
     get term() {
       const request = requestBehindRemoval(write, index, history, next);

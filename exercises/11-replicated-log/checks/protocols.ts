@@ -6,6 +6,7 @@ import * as further from './further-invariants.ts';
 import { gameVerbs } from './game-verbs.ts';
 import * as obligations from './obligations.ts';
 import { type Invariant, ruleOf } from './observations.ts';
+import { awaitReactions } from './reactions.ts';
 import { initial, next, OBSERVED, type RaftRule } from './state.ts';
 import { variants, variantsWithOwnLeader } from './variants.ts';
 import { roles, verbs } from './verbs.ts';
@@ -91,6 +92,8 @@ export function definitionWith<Name extends string>(invariants: Record<Name, Raf
     ...obligations.all,
     verbs: [...verbs, ...gameVerbs],
     roles,
+    context: () => ({ settledUpTo: -1 }),
+    onSettle: awaitReactions,
     variants,
     scriptedTimers: ['election'],
     isExcused: deviatesFromTables,

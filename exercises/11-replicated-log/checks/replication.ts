@@ -1,7 +1,7 @@
 // What `s1 replicates until …` does: a leader sends its log with each heartbeat, until a goal is reached. Right
 // leaders differ in how many heartbeats they need, so the test only fails if the goal is still missed after many.
 import { breaksRule, declareRules, impossible, list, type PlayedRow, stuck } from '#harness';
-import { deliverEach, type Sent } from '../../shared/deliveries.ts';
+import type { Sent } from '../../shared/deliveries.ts';
 import { patienceMs } from '../replicated-log.ts';
 import {
   awaitHeartbeat,
@@ -12,6 +12,7 @@ import {
   requireLeader,
 } from './exchange.ts';
 import { expectLog, expectWrites, writesInTerm } from './expectations.ts';
+import { deliverEach } from './reactions.ts';
 import {
   isCopyOrOvertaken,
   isMajority,

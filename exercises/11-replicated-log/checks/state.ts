@@ -1,6 +1,7 @@
 // The variables that the rules speak about. They follow from what servers save, send and note. In a fact, `by` is the
 // process that acts and `peer` the other end of its message. `got X` is the arrival of an X.
 import type { Fact, History, ProcessId, Protocol, Rule, Run } from '#harness';
+import { deferredWork } from '../../shared/deferred-work.ts';
 import { willingVoters } from '../../shared/raft-log/elections.ts';
 import type { AppendEntries, Entry, Message } from '../replicated-log.ts';
 import { writtenTerm } from '../../shared/election/written-term.ts';
@@ -9,9 +10,15 @@ export type Log = readonly Entry[];
 export type PerServer<T> = Readonly<Record<ProcessId, T>>;
 export type RaftFact<Type = string> = Fact<Message, Type>;
 export type RaftHistory = History<Message, State>;
-export type RaftProtocol = Protocol<Message, string, State>;
-export type RaftRun = Run<Message, State>;
+export type RaftProtocol = Protocol<Message, string, State, Context>;
+export type RaftRun = Run<Message, State, Context>;
 export type RaftRule = Rule<Message, State>;
+
+/** What a run of a schedule remembers from row to row. */
+export interface Context {
+  /** The last entry of the trace to which the servers have had time to react. */
+  settledUpTo: number;
+}
 
 export interface State {
   /** The log on each disk. */
@@ -28,6 +35,10 @@ export interface State {
   readonly terms: PerServer<number>;
   /** The term that each server believes it leads, or 0. */
   readonly leads: PerServer<number>;
+  /** The last entry of the log with which a server has campaigned, for as long as its disk lacks that entry. */
+  readonly unsaved: PerServer<{ readonly index: number; readonly term: number } | null>;
+  /** Whether any server has left work to a short timer. */
+  readonly defers: boolean;
 }
 
 export function initial(members: readonly ProcessId[]): State {
@@ -40,6 +51,8 @@ export function initial(members: readonly ProcessId[]): State {
     applied: all(0),
     terms: all(0),
     leads: all(0),
+    unsaved: all(null),
+    defers: false,
   };
 }
 
@@ -75,24 +88,49 @@ export function next(state: State, fact: RaftFact): State {
         applied: updated(applied, by, 0),
         terms: updated(terms, by, 0),
         leads: updated(leads, by, 0),
+        unsaved: updated(state.unsaved, by, null),
       };
     case 'timeout':
       if (fact.timer !== 'election') return state;
       return { ...state, maxTerms: updated(maxTerms, by, maxTerms[by]! + 1) };
     case 'timer-set':
+      if (!state.defers && isDeferred(fact)) return { ...state, defers: true };
       return resigns(fact, state) ? { ...state, leads: updated(leads, by, 0) } : state;
     case 'note':
       return afterNote(state, fact);
+    case 'RequestVote': {
+      const last = { index: fact.lastLogIndex, term: fact.lastLogTerm };
+      return afterTerm(afterCampaign(state, by, last), by, fact.term);
+    }
     default:
-      if (!('term' in fact && fact.term > terms[by]!)) return state;
-      return {
-        ...state,
-        maxTerms: updated(maxTerms, by, Math.max(maxTerms[by]!, fact.term)),
-        terms: updated(terms, by, fact.term),
-        leads: updated(leads, by, 0),
-      };
+      return 'term' in fact ? afterTerm(state, by, fact.term) : state;
   }
 }
+
+/** A server has sent or received a message of this term. */
+function afterTerm(state: State, id: ProcessId, term: number): State {
+  const { maxTerms, terms, leads } = state;
+  if (!(term > terms[id]!)) return state;
+  return {
+    ...state,
+    maxTerms: updated(maxTerms, id, Math.max(maxTerms[id]!, term)),
+    terms: updated(terms, id, term),
+    leads: updated(leads, id, 0),
+  };
+}
+
+/** A server's last campaign named this entry as the end of its log. */
+function afterCampaign(state: State, id: ProcessId, last: State['unsaved'][ProcessId]): State {
+  const isSaved = !last || (state.logs[id]![last.index - 1]?.term ?? 0) === last.term;
+  const unsaved = updated(state.unsaved, id, isSaved ? null : last);
+  return unsaved === state.unsaved ? state : { ...state, unsaved };
+}
+
+/** The timers that belong to Raft itself. A server sets any other short one to put off some work. */
+export const RAFT_TIMERS = ['election', 'heartbeat'];
+
+const isDeferred = ({ timer, ms }: RaftFact<'timer-set'>) =>
+  !RAFT_TIMERS.includes(timer) && deferredWork.isDeferred(timer, ms);
 
 const updated = <T>(all: PerServer<T>, id: ProcessId, value: T) =>
   all[id] === value ? all : { ...all, [id]: value };
@@ -100,7 +138,8 @@ const updated = <T>(all: PerServer<T>, id: ProcessId, value: T) =>
 /** A server's disk now has the `kept` entries, followed by this text. */
 function afterSaving(state: State, id: ProcessId, kept: Log, text: string): State {
   const logs = updated(state.logs, id, kept.concat(entriesIn(text)));
-  return { ...state, logs, torn: updated(state.torn, id, text.slice(text.lastIndexOf('\n') + 1)) };
+  const torn = updated(state.torn, id, text.slice(text.lastIndexOf('\n') + 1));
+  return afterCampaign({ ...state, logs, torn }, id, state.unsaved[id]!);
 }
 
 function afterNote(state: State, note: RaftFact): State {
