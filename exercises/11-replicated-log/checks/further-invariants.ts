@@ -133,7 +133,8 @@ export const answersAreTrue: RaftRule = (reply, history, { logs, committed, appl
   // An answer that was held back may be for an earlier copy of the write, which came before the server's election.
   const cameEarly = (copy: GotWrite) =>
     copy.at >= reply.at - GRACE_MS && !history.stateBefore(copy).leads[by];
-  if (history.causeOf(reply, 'timeout') && copies().some((it) => it !== write && cameEarly(it))) return;
+  if (history.causeOf(reply, 'timeout') && copies().some((it) => it !== write && cameEarly(it)))
+    return;
   if (wasDeferred(write, history) && areForEarlierWrites(write, logs[by]!, history)) return;
   return [
     `${by} took '${write.command}' into its log in term ${history.stateBefore(write).leads[by]}, but told ${peer}${when(reply)} that it doesn't lead. So the client writes it again, and the log may have it twice.`,

@@ -131,8 +131,8 @@ class SmallBatchLeader extends RewritingLeader {
 /** Sends new entries only with heartbeats. Otherwise each of a thousand writes would resend all before it. */
 class HeartbeatOnlyLeader extends ScriptedServer {
   #isWrite = false;
-  /** By follower: when the last request went out, and where it began. */
-  readonly #last = new Map<ProcessId, string>();
+  /** By follower: when and from where the last request went out, and the number of its entries. */
+  readonly #last = new Map<ProcessId, { start: string; length: number }>();
 
   override receive(message: Message, from: ProcessId): void {
     this.#isWrite = message.type === 'Write';
@@ -143,10 +143,12 @@ class HeartbeatOnlyLeader extends ScriptedServer {
   protected override send(to: ProcessId, message: Message): void {
     if (message.type !== 'AppendEntries') return super.send(to, message);
     if (this.#isWrite) return;
-    // A leader with a queue handles all writes in one later step, where only the first of its requests goes out.
-    const name = `${this.now()} ${message.term} ${message.prevLogIndex}`;
-    if (this.#last.get(to) === name && message.entries.length > 1) return;
-    this.#last.set(to, name);
+    // A leader with a queue handles all writes in one later step, where each request only adds to the one before.
+    const start = `${this.now()} ${message.term} ${message.prevLogIndex}`;
+    const { length } = message.entries;
+    const last = this.#last.get(to);
+    if (last?.start === start && last.length > 0 && length > last.length) return;
+    this.#last.set(to, { start, length });
     super.send(to, message);
   }
 }

@@ -101,7 +101,9 @@ function actionsIn(fact: RaftFact, history: RaftHistory, next: State): readonly 
       const { success, matchIndex: index, peer: leader, term } = fact;
       // A yes that has waited to be sent was decided in its own term. A later leader may have replaced the entries since.
       const isCurrent = term >= next.terms[server]!;
-      return success && isCurrent ? [{ server, does: 'confirms', index, leader, term }] : NO_ACTIONS;
+      return success && isCurrent
+        ? [{ server, does: 'confirms', index, leader, term }]
+        : NO_ACTIONS;
     }
     case 'note':
       return actionsInNote(fact, history.state, next);

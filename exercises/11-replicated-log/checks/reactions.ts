@@ -5,7 +5,8 @@ import { GRACE_MS, type ProcessId } from '#harness';
 import { findDeferredWork } from '../../shared/deferred-work.ts';
 import type { Sent } from '../../shared/deliveries.ts';
 import { heartbeatMs } from '../replicated-log.ts';
-import { RAFT_TIMERS, type RaftFact, type RaftRun } from './state.ts';
+import { messages } from './cluster.ts';
+import { isDeferred, RAFT_TIMERS, type RaftFact, type RaftRun } from './state.ts';
 
 /** What a server reacts to. A client's write isn't among them, because several should meet in a queue (see writes.ts). */
 // prettier-ignore
@@ -31,12 +32,16 @@ export function awaitReactionsTo(run: RaftRun, prompts: readonly RaftFact[]): vo
   if (leftMs > 0) run.until(() => !last.values().some((it) => isReacting(run, it)), leftMs);
 }
 
-/** Whether a short timer is running that hasn't run out since this fact. One that has would tick for ever. */
+/** Whether a short timer may still bring a server's reaction to this fact. */
 function isReacting(run: RaftRun, prompt: RaftFact): boolean {
-  const { by } = prompt;
-  const ticks = run.history.since(prompt).all('timeout', { by });
-  const others = [...RAFT_TIMERS, ...ticks.map(({ timer }) => timer)];
-  return findDeferredWork(run, by, others) !== undefined;
+  const { by, index: cause } = prompt;
+  const since = run.history.since(prompt);
+  // If it has answered at once, a timer that was running already is about something else.
+  const hasAnswered = messages.some(({ type }) => since.last(type, { cause }));
+  if (hasAnswered && !since.all('timer-set', { cause }).some(isDeferred)) return false;
+  // A timer that has run out since, and is running again, may tick for ever.
+  const ticking = since.all('timeout', { by }).map(({ timer }) => timer);
+  return findDeferredWork(run, by, [...RAFT_TIMERS, ...ticking]) !== undefined;
 }
 
 /**
@@ -46,8 +51,8 @@ function isReacting(run: RaftRun, prompt: RaftFact): boolean {
 const SLOW_MS = heartbeatMs / 2;
 
 /** The messages arrive one by one, and the run is judged after each. */
-export function deliverEach(run: RaftRun, messages: Sent, isSlow = false): void {
-  for (const each of messages) {
+export function deliverEach(run: RaftRun, sent: Sent, isSlow = false): void {
+  for (const each of sent) {
     const beganMs = run.nowMs;
     run.arrive(each);
     if (!isSlow) isSlow = run.settle().nowMs - beganMs >= SLOW_MS;

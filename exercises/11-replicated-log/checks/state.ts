@@ -129,7 +129,7 @@ function afterCampaign(state: State, id: ProcessId, last: State['unsaved'][Proce
 /** The timers that belong to Raft itself. A server sets any other short one to put off some work. */
 export const RAFT_TIMERS = ['election', 'heartbeat'];
 
-const isDeferred = ({ timer, ms }: RaftFact<'timer-set'>) =>
+export const isDeferred = ({ timer, ms }: RaftFact<'timer-set'>) =>
   !RAFT_TIMERS.includes(timer) && deferredWork.isDeferred(timer, ms);
 
 const updated = <T>(all: PerServer<T>, id: ProcessId, value: T) =>
