@@ -89,6 +89,21 @@ export function effortFromNow(): () => number {
   return () => effort + turns + calls - before;
 }
 
+/**
+ * For a run in which thousands of messages arrive at once. Code that queues them does the work for all in one step, so
+ * while `play` runs, a step may take more loop iterations and calls before it counts as endless.
+ */
+export function withLongSteps(play: () => void): void {
+  maxTurns = LONG_STEP * MAX_TURNS;
+  maxCalls = LONG_STEP * MAX_CALLS;
+  try {
+    play();
+  } finally {
+    maxTurns = MAX_TURNS;
+    maxCalls = MAX_CALLS;
+  }
+}
+
 /** Counts a line of console.log, in a handler or while the file loads. @throws Runaway */
 export function countLine(): void {
   if (--linesLeft >= 0) return;
@@ -139,11 +154,11 @@ function turn(loop: Loop = { turns, calls, ms: spentMs }): Loop {
   // A loop that swallows broken rules would make one at every turn.
   if (running.broken !== undefined) throw running.broken;
   // A short loop inside the infinite one isn't to blame, so the infinite one gets some time to come round.
-  if (++turns > MAX_TURNS && (loop.turns < MAX_TURNS / 2 || turns > MAX_TURNS * GRACE)) {
+  if (++turns > maxTurns && (loop.turns < maxTurns / 2 || turns > maxTurns * GRACE)) {
     turns = 0;
-    throw stuck(`We stopped it after ${count(MAX_TURNS)} rounds.`);
+    throw stuck(`We stopped it after ${count(maxTurns)} rounds.`);
   }
-  if (calls - loop.calls > MAX_CALLS) throw stuck(TOO_MANY_CALLS());
+  if (calls - loop.calls > maxCalls) throw stuck(TOO_MANY_CALLS());
   if (spentMs > loop.ms || isTimeToLook(turns)) look();
   const ms = spentMs - loop.ms;
   const isSlow = ms > LOOP_AGAIN_MS;
@@ -158,7 +173,7 @@ function turn(loop: Loop = { turns, calls, ms: spentMs }): Loop {
 /** Called where a function begins that can repeat without a loop: by recursion, or in `forEach`. */
 function call(): void {
   if (running.broken !== undefined) throw running.broken;
-  if (++calls > MAX_CALLS * GRACE) throw keepsCalling(TOO_MANY_CALLS());
+  if (++calls > maxCalls * GRACE) throw keepsCalling(TOO_MANY_CALLS());
   if (isTimeToLook(calls)) look();
   if (step === undefined || step.ms === step.judgedMs) return;
   const ms = (step.judgedMs = step.ms) / GRACE;
@@ -250,6 +265,10 @@ function outOfMemory(who: string, place: ConstructorParameters<typeof Runaway>[1
 /** Far more than any honest code needs in one step. Code without an end gets here in a fraction of a second. */
 const MAX_TURNS = 1_000_000;
 const MAX_CALLS = 5_000_000;
+/** By this factor, `withLongSteps` raises both limits. */
+const LONG_STEP = 10;
+let maxTurns = MAX_TURNS;
+let maxCalls = MAX_CALLS;
 /**
  * The factor by which a limit is higher for code inside a loop, so that the loop is stopped first: its line says more.
  */
@@ -287,7 +306,7 @@ const SEARCH_BYTES = 500 * MB;
 const GARBAGE_BYTES = 80 * MB;
 /** With this share of the limit, the trace is what fills the memory. Its estimate leaves out the engine's overhead. */
 const TRACE_SHARE = 0.25;
-const TOO_MANY_CALLS = () => `We stopped it after ${count(MAX_CALLS)} calls.`;
+const TOO_MANY_CALLS = () => `We stopped it after ${count(maxCalls)} calls.`;
 const KEEPS_GROWING = 'Look for something that keeps growing.';
 /** The initial `largest`. Small values aren't suspects, because finding the line that made them takes time. */
 const NOTHING_LARGE = { size: 32, at: undefined };
