@@ -4,6 +4,7 @@
 // servers until a function here delivers it, so a row decides who hears what, whereas clients' messages just arrive. An
 // attempt may have message types of its own, so any that isn't a vote or an append counts as being about reads.
 import { impossible, type PlayedRow, type ProcessId } from '#harness';
+import { findDeferredWork } from '../../shared/deferred-work.ts';
 import { flow } from '../../shared/deliveries.ts';
 import type { Client } from './client.ts';
 import { TICK_MS } from './conditions.ts';
@@ -55,6 +56,20 @@ export const sendHeartbeat = (run: ReadRun, id: ProcessId) =>
 /** Lets time pass in steps of `TICK_MS`, until `isDone` returns true or `withinMs` have passed. */
 export function tickUntil(run: ReadRun, withinMs: number, isDone: () => boolean): void {
   for (let ms = 0; ms < withinMs && !isDone(); ms += TICK_MS) run.runFor(TICK_MS);
+}
+
+/**
+ * Waits for the short timers to which these servers may have left their reaction to a message that has just arrived. A
+ * timer that runs again after it has run out may tick for ever, so it's only awaited once.
+ */
+export function awaitReactions(run: ReadRun, ids: Ids): void {
+  if (!ids.some((id) => findDeferredWork(run, id))) return;
+  const { length } = run.trace;
+  const ticking = (id: ProcessId) =>
+    run.trace.events
+      .slice(length)
+      .flatMap((event) => (event.kind === 'timeout' && event.process === id ? [event.timer] : []));
+  run.until(() => !ids.some((id) => findDeferredWork(run, id, ticking(id))));
 }
 
 /**
@@ -205,5 +220,8 @@ export const COPIES: Readonly<Record<string, number>> = { twice: 2, repeats: 3 }
 /** Delivers the held answers of the row's followers to its leader, each as often as its cell says. */
 export function deliverAnswers(run: ReadRun, { who, answers }: PlayedRow): void {
   for (const [from, cell] of answers) deliver(run, from, who, COPIES[cell]);
+  // A walk doesn't wait, so that the next event may come while the leader still holds the answers. A table does that
+  // when it's played again.
+  if ([...answers.keys()].some((id) => run.drawnCell(id))) awaitReactions(run, [who]);
   applyAndReply(run);
 }

@@ -2,7 +2,7 @@
 // sends a load of reads, often with a fault, using the rows of load-verbs.ts and fault-verbs.ts. The loads differ, to
 // catch a leader that tunes its timeouts or batches to the last one. A "question" is a message with which a leader asks a
 // follower whether it still leads.
-import { type Draw, drawFor, effortFromNow, type ProcessId } from '#harness';
+import { type Draw, drawFor, effortFromNow, type ProcessId, withLongSteps } from '#harness';
 import { LARGE } from '../../shared/variants.ts';
 import { walksOfMoves } from '../../shared/walk-moves.ts';
 import { readsThroughTheLog } from './approach.ts';
@@ -117,9 +117,12 @@ export const longLife = (protocol: ReadProtocol) => () => {
   const { run, moves } = underLoad(protocol, 5, HUGE);
   const draw = drawFor('long life');
   const effort = effortFromNow();
-  for (const name of LIFE)
-    if (effort() <= LIFE_BUDGET.effort && run.trace.length <= LIFE_BUDGET.entries)
-      moves[name](draw);
+  // A leader with a queue handles thousands of answers in one step, and may go through all its reads for each.
+  withLongSteps(() => {
+    for (const name of LIFE)
+      if (effort() <= LIFE_BUDGET.effort && run.trace.length <= LIFE_BUDGET.entries)
+        moves[name](draw);
+  });
 };
 
 /**

@@ -10,7 +10,7 @@ export class RejectsOldTerms extends ScriptedServer {
   override receive(message: AnyMessage, from: ProcessId): void {
     const term = this.currentTerm;
     if (message.type !== 'Confirm' || message.term >= term) return super.receive(message, from);
-    this.send(from, { type: 'ConfirmReply', term, round: message.round, yes: false });
+    this.raftPost(from, { type: 'ConfirmReply', term, round: message.round, yes: false });
   }
 }
 
@@ -23,7 +23,7 @@ export class AsksAnyRounds extends ScriptedServer {
   protected override setTimer(): void {}
 
   raftAsk(to: ProcessId, term: number, rounds: readonly number[]): void {
-    for (const round of rounds) this.send(to, { type: 'Confirm', term, round });
+    for (const round of rounds) this.raftPost(to, { type: 'Confirm', term, round });
   }
 }
 

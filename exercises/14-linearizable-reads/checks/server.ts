@@ -1,5 +1,5 @@
 // The given Raft server: elections, the log and writes. It extends the attendee's class, which answers the reads.
-import { type ProcessId, RuleBroken, show } from '#harness';
+import { Process, type ProcessId, RuleBroken, show } from '#harness';
 import { type Message, Reads } from '../linearizable-reads.ts';
 import type { AnyMessage, Logged, Of } from './messages.ts';
 
@@ -78,11 +78,11 @@ export class Server extends Reads {
   }
 
   answer(client: ProcessId, id: number, value: string | null): void {
-    this.raftPost(client, { type: 'Value', id, value });
+    this.raftReply(client, { type: 'Value', id, value });
   }
 
   refuse(client: ProcessId, id: number): void {
-    this.raftPost(client, { type: 'Refused', id, leaderId: this.raft.leaderId });
+    this.raftReply(client, { type: 'Refused', id, leaderId: this.raft.leaderId });
   }
 
   // ── Elections ──────────────────────────────────────────────────────────────────────────────────
@@ -256,8 +256,13 @@ export class Server extends Reads {
   }
 
   /** An attempt's `send` only knows the messages about reads. */
-  private raftPost(to: ProcessId, message: AnyMessage): void {
-    this.send(to, message as Message);
+  private raftReply(client: ProcessId, message: Of<'Value' | 'Refused'>): void {
+    this.send(client, message as AnyMessage as Message);
+  }
+
+  /** Sends a message of the log. If the attempt has given its `send` an outbox, that's only for the reads. */
+  protected raftPost(to: ProcessId, message: AnyMessage): void {
+    Process.prototype['send'].call(this, to, message);
   }
 }
 

@@ -112,15 +112,21 @@ class InstantApplyServer extends ScriptedServer {
   }
 
   protected override send(to: ProcessId, message: Message): void {
-    const sent = message as AnyMessage;
+    if (this.raftSends(to, message)) super.send(to, message);
+  }
+
+  protected override raftPost(to: ProcessId, message: AnyMessage): void {
+    if (this.raftSends(to, message)) super.raftPost(to, message);
+  }
+
+  protected raftSends(to: ProcessId, sent: AnyMessage): boolean {
     // Not sent: the votes of term 1, which `start` has played, all between s1 and s2 except the entries of term 1, and
     // the refusals of servers that don't lead.
     const isFirstVote = sent.type.startsWith('RequestVote') && this.currentTerm === 1;
     const isBetweenLeaders = [this.id, to].toSorted().join() === 's1,s2';
     const isLeftOut = isBetweenLeaders && (this.currentTerm > 1 || sent.type !== 'AppendEntries');
     const isNoLeader = sent.type === 'Refused' && this.state !== 'leader';
-    if (isFirstVote || isNoLeader || isLeftOut) return;
-    super.send(to, message);
+    return !isFirstVote && !isNoLeader && !isLeftOut;
   }
 }
 
@@ -128,8 +134,8 @@ class InstantApplyServer extends ScriptedServer {
 class ManualApplyServer extends InstantApplyServer {
   protected override raftAfterMessage(): void {}
 
-  protected override send(to: ProcessId, message: Message): void {
-    if (to !== 's2') super.send(to, message);
+  protected override raftSends(to: ProcessId, sent: AnyMessage): boolean {
+    return to !== 's2' && super.raftSends(to, sent);
   }
 }
 

@@ -8,6 +8,7 @@ import {
   applyAll,
   applyAndReply,
   ARRIVALS,
+  awaitReactions,
   campaign,
   conditionsOf,
   deliverAnswers,
@@ -158,6 +159,7 @@ export const verbs = [
     const peers = reached(row);
     tickUntil(run, COLLECT_MS, () => peers.some((to) => run.holds(row.who, to, isAboutReads)));
     flow(run, [row.who], peers, isAboutReads);
+    awaitReactions(run, peers);
     const prompt = [...row.answers].filter(([, cell]) => cell !== 'late');
     if (prompt.length > 0) deliverAnswers(run, { ...row, answers: new Map(prompt) });
   }),
