@@ -3,6 +3,7 @@
 import type { Trace, TraceEvent } from '#harness';
 import type { Broker, Fetch, Message } from '../in-sync-replicas.ts';
 import { brokers, isProducer } from './cluster.ts';
+import { findTrigger } from './handlers.ts';
 import type { MissingRecord } from './invariants.ts';
 
 const findSent = (trace: Trace, type: Message['type']) =>
@@ -46,7 +47,7 @@ function findClaim(trace: Trace, { member, offset, rival, passedBy }: MissingRec
   const last = claims.at(-1);
   if (last === undefined || rival === undefined) return last;
   const { epoch } = last.message as Fetch;
-  const believed = new Set(findSent(trace, 'Records').map(({ cause }) => cause));
+  const believed = new Set(findSent(trace, 'Records').map((sent) => findTrigger(trace, sent)));
   const first = claims.find(
     ({ index, message }) => believed.has(index) && (message as Fetch).epoch === epoch,
   );
@@ -122,7 +123,7 @@ export function findLastChance(trace: Trace) {
     lastAnswers.find((answer) => typeOf(answer) === 'Diverged') ??
     trace.events.findLast((event) =>
       event.kind === 'timeout'
-        ? event.timer !== 'heartbeat'
+        ? ['fetch', 'lag'].includes(event.timer)
         : ['Fetch', 'Produce'].includes(typeOf(event)),
     )
   );

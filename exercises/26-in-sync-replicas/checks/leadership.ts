@@ -3,7 +3,7 @@ import type { ProcessId, Trace, TraceEvent } from '#harness';
 import type { Broker, Entry, Fetch, Message } from '../in-sync-replicas.ts';
 import { brokers, type Cluster, type Name } from './cluster.ts';
 
-/** One call of a broker's handler. */
+/** What a broker does about one message or given timer, at once or in short timers of its own. */
 export interface BrokerStep {
   readonly broker: Broker;
   readonly event: Extract<TraceEvent, { kind: 'deliver' | 'timeout' }>;
@@ -25,7 +25,7 @@ export function watchSteps(trace: Trace) {
     while (unread < trace.length) {
       const next = trace.at(unread++);
       if (!brokers.includes(next.process as Name)) continue;
-      if (next.kind === 'deliver' || next.kind === 'timeout') event = next;
+      if (next.kind === 'deliver' || next.kind === 'timeout') event ??= next;
       // A step that a crash has cut short can't be expected to keep the rules.
       if (next.kind === 'crash') event = undefined;
       if (next.kind === 'note') note = next;

@@ -13,6 +13,7 @@ import {
   findLostProposal,
   findWhenDue,
 } from './evidence.ts';
+import { findTrigger, withReaction } from './handlers.ts';
 import {
   type Condition,
   findMissingRecord,
@@ -45,15 +46,19 @@ const fitsRole = (action: (typeof CALM_ROUND)[number], isLeader: boolean) =>
  */
 export const JUSTIFIED_DECISIONS = 'justifiedDecisions';
 
-/** Starts a cluster. */
-export function begin({ minIsr = 2, invariant = isrHasCommitted } = {}) {
-  const judgesDecisions = isJudged(JUSTIFIED_DECISIONS);
+export function createWorld(minIsr: number) {
   const { processes, clients } = system(minIsr);
-  const world = simulate<Process<never>>({
+  return simulate<Process<never>>({
     processes,
     clients: { ...clients, producer2: Producer },
     latencyMs: 1,
   });
+}
+
+/** Starts a cluster. */
+export function begin({ minIsr = 2, invariant = isrHasCommitted } = {}) {
+  const judgesDecisions = isJudged(JUSTIFIED_DECISIONS);
+  const world = createWorld(minIsr);
   const { trace } = world;
   const rules = [
     watchMarks({ mayFall: !judgesDecisions && !isJudged(STEADY_MARKS) }),
@@ -62,7 +67,12 @@ export function begin({ minIsr = 2, invariant = isrHasCommitted } = {}) {
   const stepRules = judgesDecisions ? [watchWrites(), watchDecisions()] : [watchWrites()];
   const readStep = watchSteps(trace);
   const instances = new Set<Broker>();
+  const waits: Name[] = [];
   const { cluster, play } = takeControl(world, {
+    waitsFor(id) {
+      waits.push(id);
+      return true;
+    },
     afterStep() {
       const verdict = invariant(cluster);
       if (verdict !== true) {
@@ -79,7 +89,7 @@ export function begin({ minIsr = 2, invariant = isrHasCommitted } = {}) {
       instances.add(step.broker);
       for (const rule of stepRules) {
         const [sentence, ...at] = rule(step, cluster) ?? [];
-        if (sentence) breaksRule('leaderRules', sentence, trace, ...at);
+        if (sentence) breaksRule('leaderRules', sentence, trace, ...withReaction(trace, at));
       }
     },
   });
@@ -88,6 +98,8 @@ export function begin({ minIsr = 2, invariant = isrHasCommitted } = {}) {
     world,
     trace,
     cluster,
+    /** For each step in which a broker has left work to a short timer, that broker. */
+    waits,
     play(...moves: readonly Move[]) {
       play(...moves);
       return this;
@@ -97,8 +109,9 @@ export function begin({ minIsr = 2, invariant = isrHasCommitted } = {}) {
       const verdict = rule(cluster);
       if (verdict === true) return this;
       const step = findLastChance(trace);
-      const sent = trace.all('send').find(({ cause }) => cause === step?.index);
-      return breaksRule('leaderRules', verdict, trace, findDecision(trace), sent ?? step);
+      const sent = trace.all('send').find((each) => findTrigger(trace, each) === step?.index);
+      const marks = withReaction(trace, [findDecision(trace), sent ?? step]);
+      return breaksRule('leaderRules', verdict, trace, ...marks);
     },
     /** Calls the run stuck unless the goal is met. */
     expect(goal: Condition) {
@@ -108,7 +121,7 @@ export function begin({ minIsr = 2, invariant = isrHasCommitted } = {}) {
       const cause = proposal
         ? ` ${proposal.from}'s last proposal never reached the controller.`
         : '';
-      return stuck(verdict + cause, trace, proposal, findWhenDue(trace));
+      return stuck(verdict + cause, trace, ...withReaction(trace, [proposal, findWhenDue(trace)]));
     },
     /** Loses all that is still on its way. Then the `awake` brokers take turns until the goal is met. */
     settle(goal: Condition, awake: readonly Name[] = brokers) {
