@@ -3,7 +3,7 @@
 import { fails, hangs, type ProcessId, refuseCell, show } from '#harness';
 import type { Message, RaftServer } from '../membership-change.ts';
 import { type Ids, lastChangeIn, type Log, membersIn, showSet } from './cluster.ts';
-import { type ChangeRun, membersOf, serverIn } from './state.ts';
+import { type ChangeRun, membersOf, serverIn, waitForWork } from './state.ts';
 
 /** Checks a cell such as `wins`, `commits` or `steps down`, after the row's messages have arrived. */
 export function expectRole(run: ChangeRun, id: ProcessId, cell: string): void {
@@ -60,9 +60,8 @@ export function expectConfiguration(
   const right = showSet(membersIn(log));
   const term = log.at(-1)?.term ?? 0;
   const message: Message = { type: 'Append', term, log, commitIndex: 1 };
-  run
-    .call(who, `gets the log ${entries}`, (server: RaftServer) => server.receive(message, 's1'))
-    .runFor(0);
+  run.call(who, `gets the log ${entries}`, (server: RaftServer) => server.receive(message, 's1'));
+  waitForWork(run, who);
   const answer = query(run, who, 'configuration()', (server: RaftServer) => server.configuration());
   if (right !== `{${cell}}`)
     refuseCell(cell ?? '·', `The log ${entries} has the members ${right}.`);
