@@ -20,3 +20,10 @@ export function findDeferredWork(
   }
   return next;
 }
+
+/** Gives a process the time for the work that it has left to short timers, or until it has done what a row waits for. */
+export function waitForWork(run: WaitingRun, id: ProcessId, isDone?: () => unknown): void {
+  run.until(() => isDone?.() || findDeferredWork(run, id) === undefined);
+}
+
+type WaitingRun = Simulation<Process<never>> & { until(find: () => unknown): unknown };

@@ -1,9 +1,10 @@
 // Compares what a server does or answers with its own cell in a table.
 // `fails` (it did something wrong) and `hangs` (it didn't do what it should) both end the check.
 import { fails, hangs, type ProcessId, refuseCell, show } from '#harness';
+import { waitForWork } from '../../shared/deferred-work.ts';
 import type { Message, RaftServer } from '../membership-change.ts';
 import { type Ids, lastChangeIn, type Log, membersIn, showSet } from './cluster.ts';
-import { type ChangeRun, membersOf, serverIn, waitForWork } from './state.ts';
+import { type ChangeRun, membersOf, serverIn } from './state.ts';
 
 /** Checks a cell such as `wins`, `commits` or `steps down`, after the row's messages have arrived. */
 export function expectRole(run: ChangeRun, id: ProcessId, cell: string): void {

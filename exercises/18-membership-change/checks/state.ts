@@ -1,6 +1,5 @@
 // What the checks know about a run: the elections and commits that the servers have noted.
 import type { Fact, ProcessId, Protocol, Rule, Run } from '#harness';
-import { findDeferredWork } from '../../shared/deferred-work.ts';
 import type { Message } from '../membership-change.ts';
 import { type Ids, membersIn, type Noted, type serverOf } from './cluster.ts';
 
@@ -46,11 +45,6 @@ export function serverIn(
   id: ProcessId,
 ): Pick<Server, 'state' | 'currentTerm' | 'log' | 'commitIndex' | 'matchIndex' | 'mustStepDown'> {
   return run.machine(id).instance as Server;
-}
-
-/** Gives a server the time for any work that it has left to a short timer. */
-export function waitForWork(run: ChangeRun, id: ProcessId): void {
-  run.until(() => findDeferredWork(run, id) === undefined);
 }
 
 export function membersOf(run: ChangeRun, id: ProcessId): Ids {
