@@ -1,5 +1,6 @@
 // What the verbs of the examples and of the game do to the store: send it a request, wait for its flush, and crash it.
-import { diskAt, fails, hangs, type ProcessId, says } from '#harness';
+import { diskAt, fails, GRACE_MS, hangs, type ProcessId, says } from '#harness';
+import { findDeferredWork } from '../../shared/deferred-work.ts';
 import type { Message } from '../write-ahead-log.ts';
 import { recoveredIn } from './actions.ts';
 import type { LogRun } from './cluster.ts';
@@ -9,21 +10,35 @@ export const LATENCY_MS = 10;
 /** Longer than the store waits before it flushes. */
 export const FLUSHED_MS = 70;
 
+/**
+ * The requests that are on their way reach the store, and it handles them. Its flush may still be due. Nothing interrupts
+ * this wait, because only the given store can set a timer, and state.ts relies on its taking one request at a time.
+ */
+export function deliverRequests(run: LogRun): void {
+  const isIdle = () => findDeferredWork(run, 'db', ['flush']) === undefined;
+  run.runFor(LATENCY_MS);
+  if (!isIdle()) run.until(isIdle, GRACE_MS, 'db');
+}
+
 /** A client's request reaches the store. */
 export function send(run: LogRun, client: ProcessId, request: Message): void {
   says(run, client, 'db', request);
-  run.runFor(LATENCY_MS).settle();
+  deliverRequests(run);
+  run.settle();
 }
 
-/** Sends a request that the store answers at once, and returns the last message that the client got in that round trip. */
+/** Sends a request whose answer doesn't wait for the next flush, and returns that answer. */
 export function ask(run: LogRun, client: ProcessId, request: Message): Message | undefined {
   const { length } = run.trace;
   says(run, client, 'db', request);
-  run.runFor(2 * LATENCY_MS).settle();
-  const reply = run.trace.events
+  deliverRequests(run);
+  run.runFor(LATENCY_MS).settle();
+  return run.trace.events
     .slice(length)
-    .findLast((event) => event.kind === 'deliver' && event.process === client);
-  return reply?.kind === 'deliver' ? (reply.message as Message) : undefined;
+    .flatMap((event) =>
+      event.kind === 'deliver' && event.to === client ? [event.message as Message] : [],
+    )
+    .findLast(({ type }) => type !== 'saved');
 }
 
 /**

@@ -3,7 +3,14 @@
 import { ANY, fails, hangs, impossible, type StubPeer, verbsFor } from '#harness';
 import { HOLES, type LogRun, type Loss, LOSSES, planLoss } from './cluster.ts';
 import { damageCharacter, damageFile, fileOf, planTear, tearFile } from './disk-faults.ts';
-import { ask, crashAndRecover, FLUSHED_MS, LATENCY_MS, send, waitForFlush } from './operations.ts';
+import {
+  ask,
+  crashAndRecover,
+  deliverRequests,
+  FLUSHED_MS,
+  send,
+  waitForFlush,
+} from './operations.ts';
 import { LINE_BREAKS, LONGEST_COPY } from './values.ts';
 import { abridged, named } from './visible.ts';
 
@@ -41,7 +48,7 @@ export const verbs = [
     run.call(who, `sends ${count} sets`, (client: StubPeer) => {
       for (let i = 1; i <= count; i++) client.say('db', { type: 'set', key: 'n', value: `${i}` });
     });
-    run.runFor(LATENCY_MS);
+    deliverRequests(run);
   }),
 
   // A right store may flush early. So a cell with `yet` only demands an answer, and the invariants judge its value.

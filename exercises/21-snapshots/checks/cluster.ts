@@ -1,7 +1,8 @@
 // Who takes part in a run: three of the attendee's Raft servers, which note their state for the invariants after each
 // step. Clients aren't processes here: `write` and `remove` append their commands at the leader.
-import { GRACE_MS, type ProcessId } from '#harness';
-import { RaftServer } from '../snapshots.ts';
+import type { ProcessId } from '#harness';
+import { deferredWork } from '../../shared/deferred-work.ts';
+import { RaftServer, termIn } from '../snapshots.ts';
 import type { Command, Log, Message, Snapshot, Store } from '../snapshots.ts';
 
 export const servers = ['s1', 's2', 's3'];
@@ -34,8 +35,8 @@ function noted(server: RaftServer, does: Noted['does']): Noted {
 /** The applied entries that a log may keep for a slow follower, as the lesson says. */
 export const MAX_KEPT = 3;
 
-/** Whether a timer is one to which a server has left some work, such as saving a snapshot. */
-export const isDeferred = (_timer: string, ms: number) => ms <= GRACE_MS;
+/** What the checks have last seen of each server. It only matters within a step, so it's no part of a server's state. */
+const lastSeen = new WeakMap<RaftServer, Noted>();
 
 /** The step of the exercise in which the attendee writes each of these methods. */
 const STEP = { recover: 2, catchUp: 3, onSnapshot: 4 };
@@ -46,20 +47,20 @@ const STEP = { recover: 2, catchUp: 3, onSnapshot: 4 };
  */
 export function serverWith(steps: number) {
   return class Server extends RaftServer {
-    /** The running timers for which `isDeferred` is true. */
+    /** The running timers to which it has left some work, such as saving a snapshot. */
     deferredTimers: readonly string[] = [];
 
     override start(): void {
       const isNew = this.currentTerm === 0;
       if (steps >= STEP.recover) super.start();
-      if (!isNew) return this.noteForChecks('recovers', 'is back at entry');
+      if (!isNew) return this.noteForChecks('recovers', `is back at entry ${this.lastApplied}`);
       this.enterTerm(1);
       if (this.id === 's1') this.becomeLeader();
     }
 
     override compact(): void {
       super.compact();
-      this.note(`log.offset = ${this.log.offset}`, noted(this, 'compacts'));
+      this.noteForChecks('compacts', `log.offset = ${this.log.offset}`);
     }
 
     override catchUp(follower: ProcessId, next: number): void {
@@ -76,7 +77,7 @@ export function serverWith(steps: number) {
     override onSnapshot(snapshot: Snapshot, leader: ProcessId): void {
       if (steps < STEP.onSnapshot) return this.confirm(leader, this.lastApplied);
       super.onSnapshot(snapshot, leader);
-      this.noteForChecks('installs', 'lastApplied =');
+      this.noteForChecks('installs', `lastApplied = ${this.lastApplied}`);
     }
 
     override becomeLeader(): void {
@@ -88,7 +89,7 @@ export function serverWith(steps: number) {
       if (index <= this.lastApplied) return;
       super.applyUpTo(index);
       const does = this.state === 'leader' ? 'commits' : 'applies';
-      this.noteForChecks(does, `${does} up to`);
+      this.noteForChecks(does, `${does} up to ${this.lastApplied}`);
     }
 
     override timeout(timer: string): void {
@@ -98,7 +99,9 @@ export function serverWith(steps: number) {
 
     protected override setTimer(timer: string, ms: number): void {
       const others = this.deferredTimers.filter((each) => each !== timer);
-      this.deferredTimers = isDeferred(timer, ms) ? [...others, timer].toSorted() : others;
+      this.deferredTimers = deferredWork.isDeferred(timer, ms)
+        ? [...others, timer].toSorted()
+        : others;
       super.setTimer(timer, ms);
     }
 
@@ -121,18 +124,24 @@ export function serverWith(steps: number) {
       this.cutLog(index);
     }
 
-    /** Runs a step that may finish an install or a compaction in the background, and notes the state if it has. */
+    /**
+     * Runs a step that may finish an install or a compaction in the background, and notes the state if it has. The step may
+     * also handle a queued message, and what that changes has been noted already.
+     */
     private notingChanges(step: () => void): void {
-      const { lastApplied, values, replies, log } = this;
+      lastSeen.set(this, noted(this, 'applies'));
       step();
-      if (lastApplied !== this.lastApplied || values !== this.values || replies !== this.replies)
-        this.noteForChecks('installs', 'lastApplied =');
-      else if (log !== this.log)
-        this.note(`log.offset = ${this.log.offset}`, noted(this, 'compacts'));
+      const { applied, values, replies, log } = lastSeen.get(this)!;
+      if (applied !== this.lastApplied || values !== this.values || replies !== this.replies)
+        this.noteForChecks('installs', `lastApplied = ${this.lastApplied}`);
+      else if (log.offset !== this.log.offset || termIn(log, applied) !== this.termAt(applied))
+        this.noteForChecks('compacts', `log.offset = ${this.log.offset}`);
     }
 
-    private noteForChecks(does: Noted['does'], words: string): void {
-      this.note(`${words} ${this.lastApplied}`, noted(this, does));
+    private noteForChecks(does: Noted['does'], text: string): void {
+      const now = noted(this, does);
+      lastSeen.set(this, now);
+      this.note(text, now);
     }
   };
 }

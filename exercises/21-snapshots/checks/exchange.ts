@@ -12,6 +12,7 @@ import {
   type PlayedRow,
   type ProcessId,
 } from '#harness';
+import { waitForWork } from '../../shared/deferred-work.ts';
 import { type Message, type RaftServer, termIn } from '../snapshots.ts';
 import { heartbeat, servers } from './cluster.ts';
 import { endOf, type SnapshotRun, termLedBy, termOf } from './state.ts';
@@ -44,6 +45,8 @@ export function actAndReplicate(
   act?: (server: RaftServer) => void,
 ): void {
   const { who, answers } = row;
+  // A confirmation may have just arrived, and the rules judge what the leader sends by what it has heard.
+  waitForWork(run, who);
   if (termLedBy(run.history, who) === undefined) impossible(`${who} doesn't lead`);
   const followers = [...answers.keys()].filter((id) => id !== who);
   const news = run.history.since({ index: run.trace.length - 1 });
@@ -73,6 +76,7 @@ export function actAndReplicate(
 export function sendHeartbeat(run: SnapshotRun, { who, answers }: PlayedRow): void {
   const news = run.history.since({ index: run.trace.length - 1 });
   callServer(run, who, 'heartbeat', (server) => heartbeat(server, [...answers.keys()]));
+  waitForWork(run, who);
   run.settle();
   for (const [id, cell] of answers) for (const sent of sentTo(id, news)) deliver(run, sent, cell);
 }
@@ -85,13 +89,17 @@ export function deliver(run: SnapshotRun, sent: Fact<Message>, cell?: string): v
   if (cell === DELAYED) return;
   const news = run.arrive(sent);
   run.settle();
-  const answers = news.all(sent.type === 'Campaign' ? 'Vote' : 'Confirm', { by: sent.peer });
-  if (cell !== UNHEARD) for (const answer of answers) run.arrive(answer);
+  const answers = () => news.all(sent.type === 'Campaign' ? 'Vote' : 'Confirm', { by: sent.peer });
+  waitForWork(run, sent.peer, () => answers().length > 0);
+  if (cell === UNHEARD) return;
+  for (const answer of answers()) run.arrive(answer);
+  waitForWork(run, sent.by);
 }
 
 export function campaign(run: SnapshotRun, who: ProcessId, voters: readonly ProcessId[]): void {
   const news = run.history.since({ index: run.trace.length - 1 });
   callServer(run, who, 'times out', (server) => server.campaign());
+  waitForWork(run, who, () => news.last('Campaign'));
   run.settle();
   for (const sent of news.all('Campaign')) if (voters.includes(sent.peer)) deliver(run, sent);
 }

@@ -41,6 +41,9 @@ let isLogKeptShort: boolean | undefined;
  */
 export const keepsLogShort = () => (isLogKeptShort ??= cutsInCalmRun());
 
+/** Enough for a round trip in which both servers take their time. */
+const COMMIT_MS = 3 * GRACE_MS;
+
 function cutsInCalmRun(): boolean {
   const Server = serverWith(1);
   const world = simulate<RaftServer>({ processes: { s1: Server, s2: Server, s3: Server } });
@@ -49,7 +52,7 @@ function cutsInCalmRun(): boolean {
       write(leader, MAX_KEPT + 2);
       heartbeat(leader, ['s2']);
     });
-    world.runFor(GRACE_MS).call(id, 'compacts', (server) => server.compact());
+    world.runFor(COMMIT_MS).call(id, 'compacts', (server) => server.compact());
     const { lastApplied, log } = world.runFor(GRACE_MS).machine(id).instance as RaftServer;
     return lastApplied - log.offset <= MAX_KEPT;
   };

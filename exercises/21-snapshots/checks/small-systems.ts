@@ -1,8 +1,9 @@
 // Model checking: every order of events, in systems that are small enough for that.
 import { covered, numbered } from '#harness';
 import type { Call, Exploration, Happened, ProcessId, Trace } from '#harness';
+import { deferredWork } from '../../shared/deferred-work.ts';
 import type { Message, RaftServer } from '../snapshots.ts';
-import { heartbeat, isDeferred, servers, serverWith, write } from './cluster.ts';
+import { heartbeat, servers, serverWith, write } from './cluster.ts';
 import { initial, type State } from './state.ts';
 
 type Monitor = (state: State, event: Happened, trace?: Trace) => State;
@@ -39,7 +40,7 @@ export function threeServers(monitor: Monitor, system: Partial<Small>): Small {
   return {
     processes: Object.fromEntries(servers.map((id) => [id, serverWith(ALL_STEPS)])),
     timeouts: 1,
-    deferredWork: { isDeferred },
+    deferredWork,
     // The search stops after `firstStates` states, but not before it has tried all runs of `deepEnough` steps.
     firstStates: 50_000,
     deepEnough: 14,

@@ -11,8 +11,9 @@ import {
   stuck,
   verbsFor,
 } from '#harness';
+import { waitForWork } from '../../shared/deferred-work.ts';
 import type { Message } from '../snapshots.ts';
-import { KEYS, remove, type Server, servers, write } from './cluster.ts';
+import { KEYS, remove, servers, write } from './cluster.ts';
 import {
   actAndReplicate,
   bestCandidate,
@@ -71,8 +72,7 @@ export const verbs = [
   verb('{who} compacts', (run, { who }) => {
     const news = run.history.since({ index: run.trace.length - 1 });
     callServer(run, who, 'compacts', (server) => server.compact());
-    const isAtWork = () => (run.machine(who).instance as Server).deferredTimers.length > 0;
-    run.until(() => !isAtWork() || news.last('write', { by: who, key: 'log' }));
+    waitForWork(run, who, () => news.last('write', { by: who, key: 'log' }));
   }),
 
   // A leader has a heartbeat each second. It needn't send anything.
