@@ -4,7 +4,7 @@
 import { when } from '../../shared/wording.ts';
 import { Log } from '../write-ahead-log.ts';
 import { type Action, actionIn } from './actions.ts';
-import { indexOf, isSame, keyOf, type LogRule, type Past } from './state.ts';
+import { indexOf, isSame, keyOf, type LogRule, type Past, pastBehind } from './state.ts';
 import { named } from './visible.ts';
 import {
   cutTooEarly,
@@ -19,7 +19,7 @@ import {
 /** Invariant: no client hears of a cut before it's flushed. */
 export const cutFlushedFirst: LogRule = (fact, { state: past }) => {
   const action = actionIn(fact);
-  const removes = action?.does === 'says rewound' && (action.to ?? 0) < past.log.length;
+  const removes = action?.does === 'says rewound' && (action.to ?? 0) < (past.rewind?.end ?? 0);
   return removes && past.cut !== 'done' ? cutTooEarly(action, past) : undefined;
 };
 
@@ -33,14 +33,15 @@ export const flushedFirst: LogRule = (fact, history, next, trace) => {
 };
 
 /** Invariant: db recovers a prefix of its log with every entry that a client has heard of, or has a reason to stop. */
-export const durable: LogRule = (fact, { state: past }, _next, trace) => {
+export const durable: LogRule = (fact, { state }, _next, trace) => {
   const action = actionIn(fact);
   if (action === undefined) return undefined;
-  if (action.does === 'stops' && !mayStop(past)) return stoppedForNothing(action, past, trace);
+  if (action.does === 'stops' && !mayStop(state)) return stoppedForNothing(action, state, trace);
   if (action.entries === undefined) return undefined;
+  const past = pastBehind(state, action.entries);
   const wrong = action.entries.findIndex((entry, i) => !isSame(past.log[i], entry));
   if (wrong >= 0) return wrongEntry(action, wrong, past);
-  const lost = past.log.slice(action.entries.length, past.rewindsTo).filter((entry) => entry.told);
+  const lost = past.log.slice(action.entries.length, past.rewind?.to).filter((entry) => entry.told);
   return lost.length === 0 ? undefined : lostEntries(action, lost, past, trace);
 };
 

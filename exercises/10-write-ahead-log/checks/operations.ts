@@ -12,7 +12,7 @@ export const FLUSHED_MS = 70;
 
 /**
  * The requests that are on their way reach the store, and it handles them. Its flush may still be due. Nothing interrupts
- * this wait, because only the given store can set a timer, and state.ts relies on its taking one request at a time.
+ * this wait, because only the given store can set a timer, and the model checker lets its requests overlap.
  */
 export function deliverRequests(run: LogRun): void {
   const isIdle = () => findDeferredWork(run, 'db', ['flush']) === undefined;

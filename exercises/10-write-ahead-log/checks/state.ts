@@ -29,8 +29,8 @@ export interface Past {
   readonly safe: number;
   /** Entries that clients have removed. */
   readonly removed: readonly { readonly text: string; readonly by: Action }[];
-  /** While a client waits for a rewind: the number of entries to keep. */
-  readonly rewindsTo: number | undefined;
+  /** While a client waits for a rewind: it removes the entries from `to` up to `end`, and later ones arrived after it. */
+  readonly rewind: { readonly to: number; readonly end: number } | undefined;
   /** How far that rewind's cut of the file has come. */
   readonly cut: 'not written' | 'not flushed' | 'done';
   readonly isDamaged: boolean;
@@ -47,7 +47,7 @@ export const EMPTY: Past = {
   written: 0,
   safe: 0,
   removed: [],
-  rewindsTo: undefined,
+  rewind: undefined,
   cut: 'done',
   isDamaged: false,
   unflushed: [],
@@ -58,7 +58,7 @@ export const EMPTY: Past = {
 export function next(past: Past, fact: Fact<Message>): Past {
   const action = actionIn(fact);
   if (action === undefined) return past;
-  const { log, written, unflushed } = past;
+  const { log, written, unflushed, rewind } = past;
   const { does, entry = '', client, to = 0, entries = [], append } = action;
   switch (does) {
     case 'gets a write':
@@ -71,7 +71,7 @@ export function next(past: Past, fact: Fact<Message>): Past {
         ...past,
         unflushed: append ? [...unflushed, append] : unflushed,
         written: log.length,
-        cut: past.rewindsTo === undefined ? 'done' : 'not flushed',
+        cut: isCutOver(past) ? 'done' : 'not flushed',
       };
     case 'flushes':
       return {
@@ -81,17 +81,24 @@ export function next(past: Past, fact: Fact<Message>): Past {
         cut: past.cut === 'not flushed' ? 'done' : past.cut,
       };
     case 'rewinds':
-      return { ...past, rewindsTo: to, cut: to < log.length ? 'not written' : 'done' };
-    case 'says rewound':
       return {
         ...past,
-        removed: [...past.removed, ...log.slice(to).map(({ text }) => ({ text, by: action }))],
-        log: log.slice(0, to),
-        written: Math.min(written, to),
-        safe: Math.min(past.safe, to),
-        rewindsTo: undefined,
+        rewind: { to, end: log.length },
+        cut: to < log.length ? 'not written' : 'done',
+      };
+    case 'says rewound': {
+      const gone = log.slice(to, rewind?.end).map(({ text }) => ({ text, by: action }));
+      const leftOf = (count: number) => Math.max(Math.min(count, to), count - gone.length);
+      return {
+        ...past,
+        removed: [...past.removed, ...gone],
+        log: log.toSpliced(to, gone.length),
+        written: leftOf(written),
+        safe: leftOf(past.safe),
+        rewind: undefined,
         cut: 'done',
       };
+    }
     case 'says saved':
     case 'shows': {
       const at = indexOf(past, action);
@@ -99,24 +106,26 @@ export function next(past: Past, fact: Fact<Message>): Past {
       if (known === undefined) return past;
       return { ...past, log: log.with(at, { ...known, text: entry, told: known.told ?? action }) };
     }
-    case 'recovers':
+    case 'recovers': {
+      const due = pastBehind(past, entries).log;
       return {
         ...EMPTY,
         // Now readers can see all of them.
         log: entries.map((text, i) => ({
           text,
           client: undefined,
-          isDrawn: log[i]?.isDrawn ?? false,
-          told: log[i]?.told ?? action,
+          isDrawn: due[i]?.isDrawn ?? false,
+          told: due[i]?.told ?? action,
         })),
         written: entries.length,
         safe: entries.length,
         removed: past.removed,
         isDamaged: past.isDamaged,
         leftovers: past.hasHole
-          ? log.slice(entries.length).map(({ text }) => text)
+          ? due.slice(entries.length).map(({ text }) => text)
           : past.leftovers,
       };
+    }
     case 'loses writes': {
       // `left` has what the crash left on the disk, under each key that it hit.
       const isHole = action.left?.some(([key, text]) => hasHoleIn(key, `${text}`, past)) ?? false;
@@ -127,6 +136,20 @@ export function next(past: Past, fact: Fact<Message>): Past {
     case 'stops':
       return past;
   }
+}
+
+/** Whether a write can't be part of a cut. While the answer to a rewind waits, the store may go on with later entries. */
+function isCutOver({ rewind, cut, log }: Past): boolean {
+  return rewind === undefined || (cut === 'done' && log.length > rewind.end);
+}
+
+/** The past that a recovery has to fit. The store may have carried out a rewind that it hasn't confirmed, and gone on. */
+export function pastBehind(past: Past, entries: readonly string[]): Past {
+  const { log, rewind } = past;
+  if (rewind === undefined || rewind.to >= rewind.end) return past;
+  const { to, end } = rewind;
+  const hasGoneOn = entries.length > to && isSame(log[end], entries[to]!);
+  return hasGoneOn ? { ...past, log: log.toSpliced(to, end - to) } : past;
 }
 
 /** Whether the text ends in noise instead of one append, and then all later appends. */

@@ -131,8 +131,9 @@ export function serverWith(steps: number) {
     private notingChanges(step: () => void): void {
       lastSeen.set(this, noted(this, 'applies'));
       step();
-      const { applied, values, replies, log } = lastSeen.get(this)!;
-      if (applied !== this.lastApplied || values !== this.values || replies !== this.replies)
+      const { term, applied, values, replies, log } = lastSeen.get(this)!;
+      const isSameStore = values === this.values && replies === this.replies;
+      if (applied !== this.lastApplied || !isSameStore || term > this.currentTerm)
         this.noteForChecks('installs', `lastApplied = ${this.lastApplied}`);
       else if (log.offset !== this.log.offset || termIn(log, applied) !== this.termAt(applied))
         this.noteForChecks('compacts', `log.offset = ${this.log.offset}`);

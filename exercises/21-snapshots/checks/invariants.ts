@@ -6,7 +6,7 @@
 import { list, show } from '#harness';
 import { type Snapshot, termIn } from '../snapshots.ts';
 import { servers } from './cluster.ts';
-import { endOf, holds, notedIn, type SnapshotRule, termShownBy } from './state.ts';
+import { endOf, holds, notedIn, type SnapshotRule } from './state.ts';
 import { describeCommitted, describeDifference, describeMoment, showRange } from './wording.ts';
 
 export const invariants = {
@@ -89,16 +89,19 @@ export const invariants = {
     ];
   },
 
-  /** A server's term never decreases. It's also the record of its vote, because it only votes when it enters a term. */
+  /**
+   * A server's term never decreases. It's also the record of its vote, because it only votes when it enters a term. A
+   * message with an older term proves nothing, because it may have waited in an outbox.
+   */
   termNeverGoesBack(fact, { state }) {
     const isSaved = fact.type === 'write' && fact.key === 'term';
-    const term = isSaved ? Number(fact.value) : termShownBy(fact);
+    const noted = notedIn(fact);
+    const term = isSaved ? Number(fact.value) : noted?.term;
     const before = state.terms[fact.by]!;
     if (term === undefined || term >= before) return;
-    const noted = notedIn(fact);
     const did = noted
       ? `${describeMoment(noted)}, ${fact.by} is in term ${term}`
-      : `${fact.by} ${isSaved ? 'saved' : 'sent a message with'} term ${term}`;
+      : `${fact.by} saved term ${term}`;
     return [
       `${did}, although it had reached term ${before}. A server whose term goes back can vote twice in one term, or follow a leader that has been replaced.`,
     ];

@@ -109,7 +109,7 @@ export function notedIn(fact: Fact<Message>): Noted | undefined {
 }
 
 /** A server's current term, if this fact is one of its messages or notes. */
-export function termShownBy(fact: Fact<Message>): number | undefined {
+function termShownBy(fact: Fact<Message>): number | undefined {
   const isSent = 'term' in fact && messages.some(({ type }) => type === fact.type);
   return isSent ? fact.term : notedIn(fact)?.term;
 }
