@@ -28,8 +28,8 @@ const PAXOS = readFileSync(findExercise('05').solution, 'utf8');
 const TODO = "todo('6', 'try again');";
 
 test('a safe Paxos without its last step has the same mark with and without the placeholder', async () => {
-  expect((await judged('05', unfinished(PAXOS, TODO))).points).toBe(85);
-  expect((await judged('05', unfinished(PAXOS, ''))).points).toBe(85);
+  expect((await judged('05', unfinished(PAXOS, TODO))).points).toBe(90);
+  expect((await judged('05', unfinished(PAXOS, ''))).points).toBe(90);
 });
 
 test("a placeholder doesn't hide that a Paxos is unsafe", async () => {
@@ -58,7 +58,7 @@ test('a Paxos that learns after one vote is unsafe, although its last step is mi
 
 test('a Paxos that proposes rightly has points for that, before it learns anything', async () => {
   const code = PAXOS.replace('// Step 5', "return todo('5', 'learn'); //");
-  expect((await judged('05', unfinished(code, TODO))).points).toBe(55);
+  expect((await judged('05', unfinished(code, TODO))).points).toBe(65);
 });
 
 test.each([
