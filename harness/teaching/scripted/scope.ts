@@ -1,6 +1,7 @@
 // A first draft that lacks one rule should only fail the guarantees that are about that rule. So a table or a walk names
 // the rules that judge it, and leaves the others out. Nothing gets past the tests in that way: if a rule that's left out
 // breaks, guarantee/judge.ts plays the run again for the guarantee that states it.
+import { Broken, isObjection } from '../../engine/checks/verdict.ts';
 import { settings } from '../../engine/simulator/run-settings.ts';
 import { type NamedRule, nameOfRule } from '../guarantee/rule-names.ts';
 
@@ -30,6 +31,22 @@ export class Scope {
   leaveOut(name: string): void {
     this.hasLeftTheScript = true;
     firstLeftOut ??= name;
+  }
+
+  /**
+   * Runs a check that knows nothing of scopes, and leaves out its failure unless the run judges that rule. The check ends
+   * there all the same, so don't go on with it once the run `hasLeftTheScript`.
+   *
+   * @param unnamed the rule for a failure that names none. By default, such a failure always counts.
+   */
+  within(check: () => void, unnamed?: string): void {
+    try {
+      check();
+    } catch (error) {
+      const name = (error instanceof Broken ? error.objection.name : undefined) ?? unnamed;
+      if (!isObjection(error) || name === undefined || this.judges(name)) throw error;
+      this.leaveOut(name);
+    }
   }
 }
 
