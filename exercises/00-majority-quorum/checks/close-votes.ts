@@ -1,17 +1,20 @@
 // Votes that only the last replica decides, in clusters that are too large or too oddly named for a table.
 import {
+  breaksRule,
   checkSmallest,
+  GRACE_MS,
   type ProcessId,
+  Scope,
   type StubPeer,
   says,
   show,
   simulate,
-  unexpected,
-  violated,
+  violates,
+  waitUntil,
 } from '#harness';
 import { type Answer, Coordinator, type Message, QuorumCollector } from '../majority-quorum.ts';
 import { askingCall, stubPeers } from './cluster.ts';
-import { checkListUnchanged, inEachStep, type StepInvariant } from './rules.ts';
+import { checkListUnchanged, inEachStep, type RuleName, type StepInvariant } from './rules.ts';
 
 const numbered = (n: number) => Array.from({ length: n }, (_, i) => `r${i + 1}`);
 
@@ -24,6 +27,9 @@ const CLUSTERS = [
 ];
 /** Replicas that anna never asks. Two look like names above, and every plain object seems to have the key `constructor`. */
 const STRANGERS = ['B1', 'r', 'constructor'];
+
+/** The rules that judge a vote with answers that don't count. Without 'reaches', a collector that does nothing would pass. */
+export const COUNTING: readonly RuleName[] = ['one voice', 'reaches'];
 
 /**
  * For an `example`: a vote that stays open until the last replica gives the `winner`'s answer. With `isNoisy`, that answer
@@ -46,13 +52,14 @@ export function closeVotes(
       const [last = '', ...others] = asked;
       // anna's code gets this copy, and must not change it.
       const lent = [...asked];
-      world.call('anna', `asks ${asked.length} replicas`, askingCall(asked, lent)[1]).runFor(10);
+      world.call('anna', `asks ${asked.length} replicas`, askingCall(asked, lent)[1]);
+      waitUntil(world, () => world.trace.all('deliver').length > 0, 10 + GRACE_MS);
       // As many votes against the winner as leave the outcome open. Yes needs more than half, and no only half.
       const losers = Math.floor((winner === 'yes' ? others.length : asked.length) / 2);
       for (const [i, id] of others.entries()) sendAnswer(id, i < losers ? loser : winner);
       if (isNoisy) for (const id of [...others, ...STRANGERS]) sendAnswer(id, winner);
       sendAnswer(last, winner);
-      inEachStep(invariant)(world.run());
+      inEachStep(invariant, isNoisy ? COUNTING : undefined)(world.run());
       if (watchesList) checkListUnchanged(lent, asked);
     }
   };
@@ -70,13 +77,19 @@ export const largeVote = (winner: Answer) => (): void =>
     const asked = numbered(2 * losers + (winner === 'yes' ? 1 : 0));
     const collector = new QuorumCollector([...asked]);
     const votes = { yes: 0, no: 0 };
+    const scope = new Scope(COUNTING);
     const checkReply = (id: ProcessId, answer: Answer, which = ''): void => {
+      if (scope.hasLeftTheScript) return;
       const outcome = collector.onReply(id, answer);
       const isDecided = votes.yes + votes.no === asked.length;
       const right = isDecided ? ({ yes: 'reached', no: 'failed' } as const)[winner] : undefined;
       if (outcome === right) return;
-      const fail = outcome === 'reached' && votes.yes <= asked.length / 2 ? violated : unexpected;
+      const late = winner === 'yes' ? 'reaches' : 'fails';
+      const rule = outcome === undefined ? late : which === '' ? 'outcome' : 'one voice';
+      if (!scope.judges(rule)) return scope.leaveOut(rule);
+      const fail = outcome === 'reached' && votes.yes <= asked.length / 2 ? violates : breaksRule;
       fail(
+        rule,
         `${votes.yes} of ${asked.length} replicas had said yes, and ${votes.no} no. onReply returned ${show(outcome)} for ${id}'s ${which}answer, but it should return ${show(right)}.`,
       );
     };

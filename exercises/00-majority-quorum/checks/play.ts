@@ -2,6 +2,7 @@
 import {
   cover,
   type FaultPlan,
+  GRACE_MS,
   percentsOf,
   type ProcessId,
   StubPeer,
@@ -9,7 +10,7 @@ import {
   type Situations,
   type Trace,
 } from '#harness';
-import type { Answer } from '../majority-quorum.ts';
+import { type Answer, answerTimeoutMs } from '../majority-quorum.ts';
 import { askingCall, cluster, Replica } from './cluster.ts';
 import { outcomesOf } from './state.ts';
 
@@ -36,7 +37,10 @@ const endsAs = (outcome: string) => (trace: Trace) =>
 const situations: Situations<Trace> = {
   'a request was reached': [15, endsAs('reached')],
   'a request failed': [15, endsAs('failed')],
-  'a request timed out': [30, endsAs('timed out')],
+  'a request timed out': [
+    30,
+    (trace) => (outcomesOf(trace, 'anna')[0]?.at ?? 0) >= answerTimeoutMs,
+  ],
   'an answer came after the outcome': [
     40,
     (trace) => {
@@ -67,13 +71,14 @@ export function annaAsks(
 
 const ROUND_TRIP_MS = 20;
 
-/** The replicas that are not `down` say yes to anna, who comes first, and no to ben. Each gets one round trip. */
+/** The replicas that are not `down` say yes to anna, who comes first, and no to ben. Each gets one round trip, and time to react. */
 export function bothAsk(
   { down }: { readonly down: readonly { readonly id: ProcessId }[] },
   asked: readonly ProcessId[],
 ) {
   const world = cluster(Replica);
   for (const { id } of down) world.crash(id);
-  for (const id of ['anna', 'ben']) world.call(id, ...askingCall(asked)).runFor(ROUND_TRIP_MS);
+  for (const id of ['anna', 'ben'])
+    world.call(id, ...askingCall(asked)).runFor(ROUND_TRIP_MS + GRACE_MS);
   return world;
 }

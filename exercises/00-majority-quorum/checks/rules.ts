@@ -2,10 +2,12 @@
 import {
   breaksRule,
   declareRules,
+  GRACE_MS,
   list,
   type ProcessId,
   type Rule,
   same,
+  Scope,
   type Trace,
   unexpected,
   violates,
@@ -13,7 +15,14 @@ import {
 import type { Message } from '../majority-quorum.ts';
 import { isOutcome, outcomeIn, outcomesOf, type Step, stepsOf } from './state.ts';
 
-declareRules({ invariants: ['outcome'] });
+/**
+ * - 'outcome': a coordinator only notes an outcome that's true.
+ * - 'one voice': that also holds after an answer which doesn't count.
+ * - 'reaches', 'fails': it notes that outcome as soon as it's certain.
+ */
+export type RuleName = 'outcome' | 'one voice' | 'reaches' | 'fails';
+
+declareRules({ invariants: ['outcome', 'one voice'], rules: ['reaches', 'fails'] });
 
 /**
  * Says what's wrong with a coordinator's step, or returns true or nothing. The invariant gets whole steps instead of
@@ -21,24 +30,49 @@ declareRules({ invariants: ['outcome'] });
  */
 export type StepInvariant = (step: Step) => true | string | undefined;
 
-/** Returns the check that both coordinators keep an invariant in each step of a run, up to their first outcome. */
-export function inEachStep(invariant: StepInvariant) {
-  return ({ trace }: { readonly trace: Trace }): void => {
-    for (const id of ['anna', 'ben']) checkSteps(invariant, trace, id);
+/**
+ * Returns the check that both coordinators keep an invariant in each step of a run, up to their first outcome. With
+ * `rules`, only those violations fail the run.
+ */
+export function inEachStep(invariant: StepInvariant, rules?: readonly RuleName[]) {
+  return (run: { readonly trace: Trace; readonly scope?: Scope }): void => {
+    // The run of a table has the scope of its protocol.
+    const scope = run.scope ?? new Scope(rules);
+    for (const id of ['anna', 'ben']) checkSteps(invariant, run.trace, id, scope);
   };
 }
 
-function checkSteps(invariant: StepInvariant, trace: Trace, id: ProcessId): void {
-  for (const step of stepsOf(trace, id)) {
+function checkSteps(invariant: StepInvariant, trace: Trace, id: ProcessId, scope: Scope): void {
+  const [note] = outcomesOf(trace, id);
+  const steps = stepsOf(trace, id).filter(({ event }) => event.index < (note?.index ?? Infinity));
+  const isFine = (step: Step) => typeof invariant(step) !== 'string';
+  // The coordinator may not have looked at these steps yet when it notes its outcome, or when the run stops.
+  const nowMs = note?.at ?? trace.at(trace.length - 1).at;
+  const isRecent = ({ event }: Step) => nowMs <= event.at + GRACE_MS;
+  const isWaiting = (step: Step) => step.mayReactLater && isRecent(step);
+  for (const [nth, step] of steps.entries()) {
     const sentence = invariant(step);
-    const note = step.noted === undefined ? undefined : outcomesOf(trace, id)[0];
-    if (typeof sentence === 'string') {
-      // An outcome that comes late, or is misspelt, misleads no client. A wrong one does.
-      const fail = isOutcome(step.noted) ? violates : breaksRule;
-      fail('outcome', `${id} ${sentence}`, trace, note ?? step.event);
-    }
-    if (note !== undefined) return;
+    if (typeof sentence !== 'string') continue;
+    const { noted, isTimeUp } = step;
+    const last = steps.at(-1)!;
+    if (noted === undefined && isWaiting(step) && (note || last.mayReactLater)) continue;
+    // The time may be up while the deciding answer is still waiting in an inbox.
+    const fitsEarlierVotes = (each: Step, place: number) =>
+      place < nth && isWaiting(steps[place + 1]!) && isFine({ ...each, noted, isTimeUp });
+    if (noted !== undefined && steps.some(fitsEarlierVotes)) return;
+    const rule = ruleBrokenBy(step);
+    if (!scope.judges(rule)) return scope.leaveOut(rule);
+    // An outcome that comes late, or is misspelt, misleads no client. A wrong one does.
+    const fail = isOutcome(noted) ? violates : breaksRule;
+    fail(rule, `${id} ${sentence}`, trace, noted === undefined ? step.event : note);
   }
+}
+
+/** Which rule a step breaks, given that its outcome is wrong or missing. */
+function ruleBrokenBy({ n, yes, no, noted, ignored, isTimeUp }: Step): RuleName {
+  if (noted !== undefined) return ignored === undefined || isTimeUp ? 'outcome' : 'one voice';
+  if (yes > n / 2) return 'reaches';
+  return no >= n / 2 ? 'fails' : 'outcome';
 }
 
 /** A coordinator never notes a second outcome. */

@@ -1,8 +1,8 @@
 // What the checks know about a coordinator's request: the votes after each of its steps, and the outcomes that it noted.
-import type { ProcessId, Trace, TraceEvent } from '#harness';
+import { GRACE_MS, type ProcessId, type Trace, type TraceEvent } from '#harness';
 import type { Answer, Outcome } from '../majority-quorum.ts';
 
-/** A coordinator asks, gets an answer, or its time is up. Only the first answer of each replica that it asked is a vote. */
+/** A coordinator asks, gets an answer, or one of its timers runs out. Only the first answer of each replica that it asked is a vote. */
 export interface Step {
   readonly event: TraceEvent;
   readonly asked: readonly ProcessId[];
@@ -16,6 +16,8 @@ export interface Step {
   readonly ignored: ProcessId | undefined;
   /** The outcome that the coordinator noted in this step. */
   readonly noted: string | undefined;
+  /** Whether a short timer is running after this step, to which the coordinator may have left its reaction. */
+  readonly mayReactLater: boolean;
 }
 
 /** A finished run, with the notes of anna's outcomes. */
@@ -31,8 +33,17 @@ export function stepsOf(trace: Trace, id: ProcessId): readonly Step[] {
   const outcomes = outcomesOf(trace, id);
   let votes = new Map<ProcessId, Answer>();
   let ignored: ProcessId | undefined;
+  let isTimeUp = false;
+  const shortTimers = new Set<string>();
   return own.flatMap((event) => {
     if (!['step', 'deliver', 'timeout'].includes(event.kind)) return [];
+    if (event.kind === 'timeout' && !shortTimers.delete(event.timer)) isTimeUp = true;
+    for (const effect of own) {
+      if (effect.cause !== event.index || effect.kind === 'timeout' || !('timer' in effect))
+        continue;
+      if (effect.kind === 'timer-set' && effect.ms <= GRACE_MS) shortTimers.add(effect.timer);
+      else shortTimers.delete(effect.timer);
+    }
     if (event.kind === 'deliver') {
       const { answer } = event.message as { readonly answer: Answer };
       if (votes.has(event.from) || !asked.includes(event.from)) ignored = event.from;
@@ -41,7 +52,8 @@ export function stepsOf(trace: Trace, id: ProcessId): readonly Step[] {
     const yes = [...votes.values()].filter((vote) => vote === 'yes').length;
     const counts = { n: asked.length, yes, no: votes.size - yes };
     const noted = outcomes.find(({ cause }) => cause === event.index)?.text;
-    return { event, asked, votes, ...counts, isTimeUp: event.kind === 'timeout', ignored, noted };
+    const mayReactLater = shortTimers.size > 0;
+    return { event, asked, votes, ...counts, isTimeUp, ignored, noted, mayReactLater };
   });
 }
 

@@ -78,7 +78,9 @@ function ask(run: QuorumRun, id: ProcessId, { lent, asked }: Request): void {
   if (run.context.has(id)) impossible(`${id} has asked already, and only asks once`);
   checkListUnchanged(lent, asked);
   run.context.set(id, { lent, asked });
-  run.call(id, ...askingCall(lent, lent)).runFor(Number(run.latencyMs));
+  run.call(id, ...askingCall(lent, lent));
+  run.until(() => run.trace.all('send').some(({ from }) => from === id));
+  run.runFor(Number(run.latencyMs));
 }
 
 /** The replicas' answers reach a coordinator, from left to right. */
@@ -100,6 +102,7 @@ function expectOutcome(
   if (!run.context.has(id)) impossible(`${id} has to ask first`);
   const [earlierOutcome] = outcomesOf(run.trace, id);
   act();
+  if (drawn !== undefined && drawn !== ANY) run.until(() => outcomesOf(run.trace, id).length > 0);
   const steps = stepsOf(run.settle().trace, id);
   const { n, yes, no, noted } = steps.find((step) => step.noted) ?? steps.at(-1)!;
   if (drawn === ANY || drawn === (earlierOutcome ? undefined : noted)) return;
