@@ -1,7 +1,7 @@
 // Which timestamps the test file's invariants get to see, and how they become the rules of a `Protocol`.
+import { same } from '#harness';
 import { reportedAs } from '../../shared/reported-as.ts';
 import type { Timestamp } from '../lamport-clock.ts';
-import { wrongOrder } from './order.ts';
 import { causesOf, type ClockRule, eventIn } from './state.ts';
 import { misplaced, notLater } from './wording.ts';
 
@@ -21,28 +21,18 @@ export function clockRuleOf(invariant: CauseInvariant) {
   });
 }
 
-/** Judges each event together with every earlier one. */
+/**
+ * Judges each event together with every earlier one. No `compare` can make up for a clock that gives a cause too high a
+ * time, or two events of its city the same timestamp, so those faults are left to the rule 'clock'.
+ */
 export function orderRuleOf(invariant: PairInvariant) {
   return reportedAs<ClockRule>('order', (fact, { state: past }) => {
     const event = eventIn(fact);
     if (event === undefined) return undefined;
-    const causes = causesOf(event, past);
-    const other = past.find((each) => !invariant(each.stamp, event.stamp, causes.includes(each)));
+    const causes = causesOf(event, past).filter(({ stamp }) => stamp.time < event.stamp.time);
+    const other = past
+      .filter(({ by, stamp }) => by !== event.by || !same(stamp, event.stamp))
+      .find((each) => !invariant(each.stamp, event.stamp, causes.includes(each)));
     return other && [misplaced(other.stamp, event.stamp, causes.includes(other)), other];
   });
 }
-
-/** Blames the clock if `compare` misplaces a cause whose time isn't lower, because no `compare` could repair that. */
-export const clockAllowsOrder = reportedAs<ClockRule>('clock', (fact, { state: past }) => {
-  const event = eventIn(fact);
-  if (event === undefined) return undefined;
-  const cause = causesOf(event, past).find(
-    ({ stamp }) => !(stamp.time < event.stamp.time) && wrongOrder(stamp, event.stamp, 'below 0'),
-  );
-  if (cause === undefined) return undefined;
-  const [sentence, ...shownBy] = notLater(event, cause, past)!;
-  return [
-    `${sentence} This run only fails because clock-condition does, so repair the clock first.`,
-    ...shownBy,
-  ];
-});

@@ -5,7 +5,6 @@ import { gameVerbs } from './game-verbs.ts';
 import { tickOnce } from './isolation.ts';
 import {
   type CauseInvariant,
-  clockAllowsOrder,
   clockRuleOf,
   orderRuleOf,
   type PairInvariant,
@@ -25,9 +24,9 @@ export function forEachCause(invariant: CauseInvariant) {
   return protocolWith({ clock: clockRuleOf(invariant) }).holding();
 }
 
-/** For a `property`: judges every two events of a run. It's separate, so that the clock can pass before `compare` is written. */
+/** For a `property`: judges every two events of a run. It's separate, so that the clock and `compare` can each pass without the other. */
 export function forEachPair(invariant: PairInvariant) {
-  return protocolWith({ clock: clockAllowsOrder, order: orderRuleOf(invariant) }).holding();
+  return protocolWith({ order: orderRuleOf(invariant) }).holding();
 }
 
 export function protocolWith(invariants: Readonly<Record<string, ClockRule>>) {
