@@ -14,9 +14,10 @@ import { pending, reaches, versions } from './quorum/writes.ts';
 
 export { checkOutcomes, type OperationOutcome } from './quorum/outcomes.ts';
 export type { Copy, QuorumAction, QuorumPast } from './quorum/past.ts';
+export { hasRunOutOfTime, lastProgressMs, remarkOnWaits } from './quorum/progress.ts';
 export { majorityOf, type Quorum } from './quorum/quorum.ts';
 export { readEndedBy } from './quorum/reads.ts';
-export { tooFew } from './quorum/wording.ts';
+export { tooFew, unansweredLocally } from './quorum/wording.ts';
 
 export type QuorumInvariant =
   | 'once'

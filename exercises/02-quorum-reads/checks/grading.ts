@@ -6,16 +6,23 @@ import { replicaCovers } from './replica/runs.ts';
 
 drawnAs(quorumReads);
 
-// 'keeps' is the test file's invariant of replicas, and observations.ts has the ids of its other three. The remaining
-// names are those under which the monitors in exercises/shared/quorum/ and quorum-walk/ report their rules.
+// 'keeps' and 'survives' are the test file's invariant of replicas, and observations.ts has the ids of its other three.
+// The remaining names are those under which the monitors in exercises/shared/quorum/ and quorum-walk/ report
+// their rules.
 gradedBy({
-  'replica-keeps-newest': { explains: ['keeps'], covers: replicaCovers },
-  'read-hears-r': { explains: ['waits', 'newest', 'asks'] },
-  'write-reaches-w': { explains: ['asks first', 'reaches', 'spread', 'asks'] },
+  'replica-keeps-newest': { explains: ['keeps', 'replies'], covers: replicaCovers },
+  'read-hears-r': { explains: ['waits', 'newest', 'compares', 'asks', 'read ends'] },
+  'write-reaches-w': {
+    explains: ['asks first', 'reaches', 'spread', 'one version', 'asks', 'write ends'],
+  },
   'time-out-is-pending': { invariants: ['pending'], explains: ['versions'] },
-  'survives-crashes': { explains: ['keeps'] },
+  'read-repair': { explains: ['passes on'] },
+  'survives-crashes': { explains: ['survives'] },
 
-  'one-version-each': { invariants: ['versions'], covers: covers.versions },
+  'one-version-each': {
+    invariants: ['versions', 'one version', 'passes on'],
+    covers: covers.versions,
+  },
   'fresh-reads': {
     invariants: ['fresh'],
     restsOn: ['replica-keeps-newest', 'survives-crashes', 'one-version-each'],

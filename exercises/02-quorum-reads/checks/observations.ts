@@ -1,12 +1,13 @@
 // What the test file's invariants of clients get to see, and how they join the monitor in exercises/shared/quorum/.
-import type { ClientOperation, Trace } from '#harness';
+import { type ClientOperation, Scope, type Trace } from '#harness';
 import {
   type QuorumAction,
   quorumInvariants,
   type QuorumPast,
   readEndedBy,
 } from '../../shared/quorum-invariants.ts';
-import { NEVER, type Version, type Versioned } from '../../shared/versions.ts';
+import { isSame, NEVER, type Version, type Versioned } from '../../shared/versions.ts';
+import { operationTimeoutMs } from '../quorum-reads.ts';
 import { quorumOf } from './cluster.ts';
 
 /** A moment at which a client sends a value or ends an operation. */
@@ -60,9 +61,44 @@ export function monitorWith(invariants: ClientInvariants): ClientMonitor {
   return quorumInvariants(quorumOf, Object.fromEntries(rules));
 }
 
-/** For a `property`: judges each moment of a run by these invariants, and checks that no operation ends twice. */
-export function always(invariants: ClientInvariants): (run: { readonly trace: Trace }) => void {
-  return monitorWith(invariants).holding(...Object.keys(invariants).map(idOf), 'once');
+/** A monitor that reports the invariant 'versions' under the four names that the walks have for its parts. */
+export function withVersionRulesApart({ specification }: ClientMonitor): ClientMonitor {
+  const { invariants } = specification;
+  const apart = ['versions', 'asks first', 'one version', 'passes on'].map((name) => {
+    const rule: ClientRule = (action, past, ...rest) =>
+      versionRuleFor(action, past) === name
+        ? invariants.versions(action, past, ...rest)
+        : undefined;
+    return [name, rule];
+  });
+  return quorumInvariants(quorumOf, { ...invariants, ...Object.fromEntries(apart) });
+}
+
+function versionRuleFor(action: QuorumAction, { operations, sent }: QuorumPast): string {
+  if (action.does !== 'sends') return 'versions';
+  const last = operations.findLast(({ by }) => by === action.by);
+  if (last?.op !== 'write' || !isPartOf(action, last)) return 'passes on';
+  const isKnown = sent.some(
+    (each) => each.key === action.key && isSame(each.version, action.version),
+  );
+  const isTimeUp = (action.at ?? 0) - (last.at ?? 0) >= operationTimeoutMs;
+  if (isKnown || isTimeUp) return 'versions';
+  return sent.some((each) => isPartOf(each, last)) ? 'one version' : 'asks first';
+}
+
+/**
+ * For a `property`: judges each moment of a run by these invariants, and checks that no operation ends twice. If the run
+ * breaks one of the `others`, the guarantee that states that one turns red instead.
+ */
+export function always(invariants: ClientInvariants, others: ClientInvariants = {}) {
+  const judged = [...Object.keys(invariants).map(idOf), 'once' as const];
+  const monitor = monitorWith({ ...invariants, ...others });
+  const checkAll = monitor.holding(...judged, ...Object.keys(others).map(idOf));
+  return (run: { readonly trace: Trace }): void => {
+    const scope = new Scope(judged);
+    scope.within(() => checkAll(run));
+    if (scope.hasLeftTheScript) scope.within(() => monitor.check(run.trace, ...judged));
+  };
 }
 
 export function ruleOf(invariant: ClientInvariant): ClientRule {

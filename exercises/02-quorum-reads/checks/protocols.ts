@@ -9,14 +9,15 @@ import {
 } from '../../shared/register/protocols.ts';
 import { type Message, type Operation, operationTimeoutMs } from '../quorum-reads.ts';
 import { beginRequest, cluster, messages, OVERTIME_MS, REPLICAS } from './cluster.ts';
-import { type ClientInvariants, type ClientMonitor, monitorWith } from './observations.ts';
+import { type ClientInvariants, monitorWith, withVersionRulesApart } from './observations.ts';
 import {
   OBSERVED,
   type ReplicaInvariant,
-  replicaRuleOf,
+  replicaRulesOf,
   showDisk,
 } from './replica/observations.ts';
 import { VARIANTS } from './variants.ts';
+import { manyKeys, type QuorumWalks, walks } from './walks.ts';
 
 /** How tables are played, without anything that judges them. */
 export const unjudged: Omit<RegisterDefinition<Message>, 'monitor' | 'invariants'> = {
@@ -34,21 +35,33 @@ export const unjudged: Omit<RegisterDefinition<Message>, 'monitor' | 'invariants
   begin: (client, request, quorum) => beginRequest(request as Operation, quorum)(client),
 };
 
-/** Returns the monitor `clients`, which judges by the test file's invariants, and the functions that play tables. */
+/**
+ * Returns the monitor `clients`, which judges by the test file's invariants, and the functions that play tables and
+ * walks. `drawing` plays a run of the game just as it's drawn, and all rules judge it.
+ */
 export function protocolsWith(ofReplicas: ReplicaInvariant, ofClients: ClientInvariants) {
   const clients = monitorWith(ofClients);
-  return { clients, ...tablesWith(ofReplicas, clients) };
-}
-
-/** `schedule` plays the table of an example in all variants. `drawing` plays a run of the game, just as it's drawn. */
-export function tablesWith(ofReplicas: ReplicaInvariant, clients: ClientMonitor) {
+  const inTables = withVersionRulesApart(clients);
   const definition = {
     ...unjudged,
-    invariants: { keeps: replicaRuleOf(ofReplicas) },
-    monitor: (trace: Trace) => clients.following(trace),
+    invariants: replicaRulesOf(ofReplicas),
+    monitor: (trace: Trace) => inTables.following(trace),
   };
+  const schedule = registerExamples(definition, VARIANTS);
   return {
-    schedule: registerExamples(definition, VARIANTS),
+    clients,
+    /** For a table of your own, which all rules judge. */
+    schedule,
+    /** The checks of one guarantee, which only fail by these rules. grading.ts says which guarantee has the others. */
+    judgedBy(...names: readonly string[]) {
+      // No guarantee is about an operation that ends twice, so they all judge that.
+      const rules = ['once', ...names];
+      return {
+        schedule: (table: string) => schedule(table, rules),
+        walks: (options: QuorumWalks) => walks(options, rules),
+        manyKeys: () => manyKeys(rules),
+      };
+    },
     // In the game, x is a value.
     drawing: registerDrawing({ ...definition, key: 'a' }),
   };

@@ -4,12 +4,12 @@
 import { declareRules, type Draw, type ProcessId } from '#harness';
 import { majorityOf, type Quorum } from '../../shared/quorum-invariants.ts';
 import type { Network, Task } from '../../shared/quorum-walk/moves.ts';
-import { QUORUM_WALK_INVARIANTS, type Requirement } from '../../shared/quorum-walk/monitor.ts';
+import { QUORUM_WALK_RULES, type Requirement } from '../../shared/quorum-walk/monitor.ts';
 import { walkLong, walkQuorums } from '../../shared/quorum-walk/walker.ts';
 import { Client, operationTimeoutMs, Replica, type Value } from '../quorum-reads.ts';
 import { beginRequest, messages, OVERTIME_MS, quorumsOf, REPLICAS } from './cluster.ts';
 
-declareRules({ invariants: QUORUM_WALK_INVARIANTS });
+declareRules(QUORUM_WALK_RULES);
 
 type KeyTask = Task & { readonly key: string };
 
@@ -29,7 +29,7 @@ const bob = {
 /** These catch a client that looks for a name in a text: r1 is a part of r10. */
 const SIMILAR_NAMES = ['r11', 'r1', 'r10', 'r2', 'r12'];
 
-interface QuorumWalks {
+export interface QuorumWalks {
   readonly count: number;
   readonly network: Network;
   readonly ops: readonly Task['op'][];
@@ -37,7 +37,10 @@ interface QuorumWalks {
 }
 
 /** For an `example`: so many walks. Bob does these operations in a random order, each with its own key, replicas, R and W. */
-export function walks({ count, network, ops, alsoDemands: more = [] }: QuorumWalks) {
+export function walks(
+  { count, network, ops, alsoDemands: more = [] }: QuorumWalks,
+  rules?: readonly string[],
+) {
   // 'no shortcuts': a read returns one of its replies, and a write makes a version, even for the value that it found.
   const demands: Requirement[] = ['no shortcuts', ...more];
   return (): void =>
@@ -58,18 +61,19 @@ export function walks({ count, network, ops, alsoDemands: more = [] }: QuorumWal
         const isUsual = isMoving ? draw.chance(2) : key === 'x';
         return { op: draw.pick(ops), key, quorum: draw.pick(isUsual ? usual : others) };
       };
-      return { ...bob, replicas, network, demands, task };
+      return { ...bob, replicas, network, demands, rules, task };
     });
 }
 
 /** One long walk, to catch fixed-size caches. Bob writes many keys in turn, and then the first ones again. None of his values reaches a majority. */
-export function manyKeys(): void {
+export function manyKeys(rules?: readonly string[]): void {
   const quorum = majorityOf(REPLICAS.slice(0, 3));
   walkLong<Client, KeyTask>((length) => ({
     ...bob,
     replicas: quorum.replicas,
     network: 'partitioned',
     demands: ['no shortcuts'],
+    rules,
     // The last fifth of the writes go to the first keys again.
     task: (nth) => ({ op: 'write', key: `k${nth % Math.ceil(0.8 * length)}`, quorum }),
   }));

@@ -2,13 +2,13 @@
 // or come again. exercises/shared/quorum-walk/ plays and judges them. This file chooses their clusters and operations.
 import { declareRules } from '#harness';
 import { majorityOf } from '../../shared/quorum-invariants.ts';
-import { QUORUM_WALK_INVARIANTS } from '../../shared/quorum-walk/monitor.ts';
+import { QUORUM_WALK_RULES } from '../../shared/quorum-walk/monitor.ts';
 import type { Network, Task } from '../../shared/quorum-walk/moves.ts';
 import { walkLong, walkQuorums } from '../../shared/quorum-walk/walker.ts';
 import { AbdRegister, operationTimeoutMs, Replica, type Value } from '../linearizable-register.ts';
 import { beginRequest, messages, OVERTIME_MS } from './cluster.ts';
 
-declareRules({ invariants: QUORUM_WALK_INVARIANTS });
+declareRules(QUORUM_WALK_RULES);
 
 /** Both kinds of read call the same code. Only an `atomic read` is checked for its write-back, which people add last. */
 type Kind = 'read' | 'atomic read' | 'write';

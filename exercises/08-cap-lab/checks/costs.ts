@@ -1,10 +1,10 @@
-// The table of latencies, the "else" of PACELC: without a partition, an operation takes no time, or at least a round
-// trip, depending on its mode.
-import { type ProcessId, refuseCell, unexpected, verbsFor } from '#harness';
+// The table of latencies, the "else" of PACELC: without a partition, an operation waits for no message, or for at least a
+// round trip, depending on its mode.
+import { GRACE_MS, type ProcessId, refuseCell, unexpected, verbsFor } from '#harness';
 import { operations } from '../../shared/client-operations.ts';
 import type { Mode } from '../cap-lab.ts';
 import { isLocal, MODES, NODES } from './cluster.ts';
-import { playRequests, type TimedRequest } from './cut-runs.ts';
+import { APART_MS, playRequests, type TimedRequest } from './cut-runs.ts';
 import { caseTable } from './protocol.ts';
 import { answeredInWords } from './wording.ts';
 
@@ -20,13 +20,13 @@ export const costs = caseTable([
       if (cell !== right) refuseCell(cell, `In mode ${mode}, ${operation} costs ${right}.`);
     }
     for (const size of [3, 4, 5])
-      for (const latencyMs of [2, 15]) checkCosts(mode as Mode, answers, size, latencyMs);
+      for (const latencyMs of [2, SLOW_MS]) checkCosts(mode as Mode, answers, size, latencyMs);
   }),
 ]);
 
 const REQUESTS_PER_NODE = 4;
-/** The time between two requests: more than two round trips on the slow network. */
-const APART_MS = 100;
+/** A round trip then takes longer than a node may take to react, so a local answer can't have waited for one. */
+const SLOW_MS = GRACE_MS / 2 + 5;
 
 function checkCosts(
   mode: Mode,
@@ -44,9 +44,9 @@ function checkCosts(
   for (const each of operations<{ readonly mode: Mode }>(trace)) {
     const ms = (each.end?.at ?? Infinity) - (each.at ?? 0);
     const isFree = drawn.get(`a ${each.op}`) === 'nothing';
-    if (isFree ? ms === 0 : ms >= 2 * latencyMs && ms < Infinity) continue;
+    if (isFree ? ms <= GRACE_MS : ms >= 2 * latencyMs && ms < Infinity) continue;
     const why = isFree
-      ? "It doesn't have to ask anybody, so that should take no time."
+      ? "It doesn't have to ask anybody, so it shouldn't wait."
       : `It can't have asked a majority, because that takes at least ${2 * latencyMs} ms.`;
     const sentence =
       ms < Infinity

@@ -43,12 +43,13 @@ export function playRequests(
     const first = asked.findIndex((each) => each.node === node && each.atMs === atMs);
     if (first === i && nodes.includes(node)) world.callAt(atMs, node, label, act);
   }
-  const { trace } = world.runFor(UNTIL_MS);
+  const lastMs = Math.max(0, ...asked.map((each) => each.atMs));
+  const { trace } = world.runFor(Math.max(UNTIL_MS, lastMs + APART_MS));
   const failed = [...new Set(trace.all('crash').map(({ process }) => process))];
   return { trace, run: { ...run, failed } };
 }
 
-/** How long a run lasts. */
+/** How long a run lasts, unless its requests go on for longer. */
 export const UNTIL_MS = 2_600;
 /** What requests write, by their place in the list: falsy values, and values that come twice. */
 const VALUES = [0, 'a', '', 'a', false, 'b', null, 'b'] as const;
@@ -72,7 +73,7 @@ interface Generated {
 }
 
 /** More than an operation may take, so the one before has ended. */
-const APART_MS = 220;
+export const APART_MS = 220;
 
 /**
  * The network is cut from 500 to 1,700 ms. When it's quiet, a node on one side writes a new value, and then one on

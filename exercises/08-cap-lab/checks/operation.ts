@@ -2,6 +2,8 @@
 import { hangs, type PlayedRow, type ProcessId, type Run, verbsFor } from '#harness';
 import type { Variant } from '../../shared/variants.ts';
 import { lastOf } from '../../shared/client-operations.ts';
+import { findDeferredWork } from '../../shared/deferred-work.ts';
+import { unansweredLocally } from '../../shared/quorum-invariants.ts';
 import { type Message, type Mode, operationTimeoutMs } from '../cap-lab.ts';
 import { type NodeOperation, request } from './cluster.ts';
 import { stillBusyInWords } from './wording.ts';
@@ -63,19 +65,25 @@ export function playOperation(
   const last = () => lastOf(trace, who) as NodeOperation;
   run.call(who, label, act).runFor(0);
   if (last().index === before?.index) hangs(run, who, stillBusyInWords(last(), run.nowMs));
-  if (mode === 'local' && last().end === undefined) {
-    const sentence = `${who} didn't answer a local ${last().op} at once. Its own copy is all that it needs.`;
-    hangs(run, who, sentence);
-  }
+  if (mode === 'local' && !awaitDeferredWork(run, () => last().end !== undefined))
+    hangs(run, who, unansweredLocally(who, last().op));
 
   const others = othersIn(answers, who);
   if (isBackwards) for (const { index } of oldAnswers) run.deliverAgain(index).runFor(0);
-  // Plays one round trip with another node, and returns whether any message arrived.
-  const exchangeWith = (id: ProcessId) =>
-    deliverHeld(run, who, id, answers.get(id) === 'answers') + deliverHeld(run, id, who, false) > 0;
+  const exchangeWith = (id: ProcessId) => {
+    deliverHeld(run, who, id, answers.get(id) === 'answers');
+    deliverHeld(run, id, who, false);
+  };
   const order = isBackwards ? others.toReversed() : others;
-  // Round trips with all nodes of the row, until no more messages arrive.
-  for (let i = 0; i < MAX_ROUNDS && order.filter(exchangeWith).length > 0; i++);
+  const isAnyWaiting = () =>
+    others.some(
+      (id) =>
+        heldOn(run, who, id, answers.get(id) === 'answers').length > 0 ||
+        heldOn(run, id, who, false).length > 0,
+    );
+  // Round trips with all nodes of the row, until no more messages come.
+  for (let i = 0; i < MAX_ROUNDS && awaitDeferredWork(run, isAnyWaiting); i++)
+    for (const id of order) exchangeWith(id);
   if (isBackwards) for (const id of ids) deliverHeld(run, who, id, false);
   run.runFor(last().end === undefined ? operationTimeoutMs : 1);
   return last();
@@ -87,15 +95,18 @@ const isAnswer = ({ type }: Message) => type === 'fetched' || type === 'stored';
 export const othersIn = (answers: PlayedRow['answers'], who: ProcessId) =>
   [...answers.keys()].filter((id) => id !== 'client' && id !== who);
 
-/** Delivers what's held on a link, and returns the number of messages. */
-function deliverHeld(
-  run: Run<Message>,
-  from: ProcessId,
-  to: ProcessId,
-  withStores: boolean,
-): number {
+/** Waits for something that a node may have left to a short timer, if one is running. Returns whether it has happened. */
+export function awaitDeferredWork(run: Run<Message>, hasHappened: () => boolean): boolean {
+  run.until(() => hasHappened() || !run.ids.some((id) => findDeferredWork(run, id)));
+  return hasHappened();
+}
+
+function heldOn(run: Run<Message>, from: ProcessId, to: ProcessId, withStores: boolean) {
   const held = run.held(from, to) as readonly Message[];
-  const arriving = held.filter(({ type }) => withStores || type !== 'store');
-  for (const one of arriving) run.deliver(from, to, (each) => each === one).runFor(0);
-  return arriving.length;
+  return held.filter(({ type }) => withStores || type !== 'store');
+}
+
+function deliverHeld(run: Run<Message>, from: ProcessId, to: ProcessId, withStores: boolean): void {
+  for (const one of heldOn(run, from, to, withStores))
+    run.deliver(from, to, (each) => each === one).runFor(0);
 }

@@ -4,7 +4,7 @@ import { tells } from '../../shared/deliveries.ts';
 import { valuesFor, type Variant, VARIANTS } from '../../shared/variants.ts';
 import type { Message } from '../cap-lab.ts';
 import { expectOutcome } from './expectations.ts';
-import { operationVerbs, playOperation } from './operation.ts';
+import { awaitDeferredWork, operationVerbs, playOperation } from './operation.ts';
 import { checkRead } from './read-causes.ts';
 
 interface ExampleContext {
@@ -45,7 +45,9 @@ export const exampleVerbs = [
         counter: oldCounter + (word === 'old' ? 0 : NEW_AHEAD_BY),
         writer: 'carol',
       };
+      const replies = run.held(id, 'carol').length;
       tells(run, 'carol', id, { type: 'store', request: 0, version, value: variant.values[word] });
+      awaitDeferredWork(run, () => run.held(id, 'carol').length > replies);
     }
     // When the table is played again in this cluster, carol has to be ahead of all its writes.
     run.context.oldCounter *= 1_000;

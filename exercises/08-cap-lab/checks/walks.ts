@@ -2,13 +2,13 @@
 // or come again. exercises/shared/quorum-walk/ plays and judges them. This file chooses their clusters and operations.
 import { declareRules } from '#harness';
 import { majorityOf } from '../../shared/quorum-invariants.ts';
-import { QUORUM_WALK_INVARIANTS } from '../../shared/quorum-walk/monitor.ts';
+import { QUORUM_WALK_RULES } from '../../shared/quorum-walk/monitor.ts';
 import type { Task } from '../../shared/quorum-walk/moves.ts';
 import { walkQuorums } from '../../shared/quorum-walk/walker.ts';
 import { type Mode, Node, operationTimeoutMs } from '../cap-lab.ts';
 import { isLocal, messages, request } from './cluster.ts';
 
-declareRules({ invariants: QUORUM_WALK_INVARIANTS });
+declareRules(QUORUM_WALK_RULES);
 
 type Kind = `${Mode} ${'read' | 'write'}`;
 

@@ -2,6 +2,7 @@
 import { type ClientOperation, list, type TraceEvent } from '#harness';
 import { when } from '../../shared/wording.ts';
 import { did } from '../../shared/client-operations.ts';
+import { remarkOnWaits } from '../../shared/quorum-invariants.ts';
 import { operationTimeoutMs } from '../cap-lab.ts';
 import { isLocal, type NodeOperation } from './cluster.ts';
 import { type PlayedRun, type Refusal, sideOf } from './observations.ts';
@@ -21,7 +22,8 @@ export function neverAnswered(played: PlayedRun, operation: NodeOperation): Obje
   const although = isLocal(mode, op)
     ? "it doesn't have to ask anybody"
     : `it could reach a majority: itself and ${list(othersInReach(played, operation))}`;
-  const sentence = `${by} didn't answer a ${op} in mode ${mode}, although ${although}.`;
+  const remark = remarkOnWaits(operation, played.trace, operationTimeoutMs);
+  const sentence = `${by} didn't answer a ${op} in mode ${mode}, although ${although}.${remark}`;
   return [sentence, ...eventsOf(played, operation)];
 }
 

@@ -1,12 +1,11 @@
 import {
+  breaksRule,
   list,
   type ProcessId,
   show,
   stuck,
   type Trace,
   type TraceEvent,
-  unexpected,
-  violated,
   violates,
 } from '#harness';
 import type { Ending } from '../../../harness/teaching/scripted/client-notes.ts';
@@ -23,8 +22,25 @@ import {
   type TrackedOperation,
 } from './observations.ts';
 
-/** The names under which the monitor reports violations, for `declareRules`. */
-export const QUORUM_WALK_INVARIANTS = ['asks first', 'newest', 'spread', 'versions', 'waits'];
+/** The names under which the monitor and the walker report failures, for `declareRules`. */
+export const QUORUM_WALK_RULES = {
+  invariants: [
+    'waits', // A read waits for R replies.
+    'newest', // It returns nothing older than those.
+    'passes on', // It only sends a value under the version that its writer gave it.
+    'asks first', // A write's version is above R replies.
+    'versions', // No other value has that version.
+    'one version', // The write has no second one.
+    'spread', // An operation only ends when enough replicas have its value.
+    'pending', // A write that timed out is taken neither for failed nor for done.
+  ],
+  rules: [
+    'asks', // A client only turns to the replicas of its operation.
+    'read ends', // A read ends once it has its quorum.
+    'write ends', // So does a write.
+    'replies', // A replica replies to each request.
+  ],
+} as const;
 
 /** Requirements that not every walk makes. */
 export type Requirement =
@@ -79,7 +95,8 @@ export class Monitor {
       : message.type === 'fetch' && earlier.some(({ requests }) => requests.has(message.request));
     if (earlier.length > 0 && isLeftOver) return;
     const moved = earlier.length > 0 ? ` An earlier operation on ${key} had used ${to}.` : '';
-    unexpected(
+    breaksRule(
+      'asks',
       `${from} sent '${message.type}' to ${to}, but this ${operation.op} of ${key} only uses ${list(quorum.replicas)}.${moved}`,
       this.#trace,
       event,
@@ -97,12 +114,15 @@ export class Monitor {
     const isOld = known !== undefined && known.value === value;
     operation?.[isOld && this.#isForEarlier(operation, event) ? 'repairs' : 'stores'].push(event);
     if (isOld) return;
+    const isForWrite = operation?.op === 'write' && !this.#isForEarlier(operation, event);
+    const rule = isForWrite ? 'versions' : 'passes on';
     if (operation?.op !== 'write' || operation.value !== value || operation.task.key !== key) {
       const why = known
         ? `that version has the value ${show(known.value)}`
         : 'no write made that version';
       const where = key === undefined ? '' : ` for ${key}`;
       this.#fail(
+        rule,
         `${by} sent out ${withVersion(message)}${where}, but ${why}.`,
         known?.event,
         event,
@@ -115,7 +135,7 @@ export class Monitor {
           : `Version ${nameOf(version)} was used`;
       const both = `for ${show(known.value)} and for ${show(value)}`;
       violates(
-        'versions',
+        rule,
         `${used} twice: ${both}. ${inBetweenHint(this.operations, known)}${OWN_VERSION_HINT}`,
         this.#trace,
         known.event,
@@ -125,6 +145,7 @@ export class Monitor {
     if (operation.made !== undefined) {
       const both = `${withVersion(operation.made)} and ${withVersion(message)}`;
       this.#fail(
+        'one version',
         `${by} sent out one write under two versions: ${both}. A write has only one version.`,
         operation.made.event,
         event,
@@ -162,7 +183,12 @@ export class Monitor {
       const why = sent
         ? `it used the old version ${nameOf(sent.message.version)} again. ${OWN_VERSION_HINT}`
         : `${operation.by} hadn't sent out the value.`;
-      this.#fail(`${named(operation)} was done, but ${why}`, sent, event);
+      this.#fail(
+        sent ? 'versions' : 'spread',
+        `${named(operation)} was done, but ${why}`,
+        sent,
+        event,
+      );
     }
     const fresh = this.#checkNewEnough(operation, copies, did, event);
     if (op === 'write' || task.isAtomic) this.#checkSpread(operation, fresh, event);
@@ -254,13 +280,21 @@ export class Monitor {
       operation.op === 'read'
         ? `The newest is ${show(newest.value)}.`
         : 'A new write needs a higher version.';
+    const ofRead = this.#returnsPendingWrite(operation) ? 'pending' : 'newest';
     violates(
-      operation.op === 'read' ? 'newest' : 'asks first',
+      operation.op === 'read' ? ofRead : 'asks first',
       `${named(operation)} ${did()}, but ${list(replies)}. ${should}`,
       this.#trace,
       newest.event,
       event,
     );
+  }
+
+  /** Whether a read has returned the value of the client's last write, although that timed out and no reply had it. */
+  #returnsPendingWrite({ task, end, replies }: TrackedOperation): boolean {
+    const write = this.operations.findLast((each) => each.made && each.task.key === task.key);
+    if (write?.end?.how !== 'pending' || write.value !== end?.value) return false;
+    return !replies.some(({ value }) => value === write.value);
   }
 
   /** Enough replicas have one of these copies. */
@@ -301,14 +335,15 @@ export class Monitor {
   #checkPending({ by, value, end, made }: TrackedOperation): void {
     if (end?.how !== 'failed' || made === undefined) return;
     this.#fail(
+      'pending',
       `${by} said that the write of ${show(value)} had failed, but it was sent out. So it's pending.`,
       made.event,
       this.#trace.at(end.index ?? 0),
     );
   }
 
-  #fail(sentence: string, ...at: readonly (TraceEvent | undefined)[]): never {
-    violated(sentence, this.#trace, ...at);
+  #fail(invariant: string, sentence: string, ...at: readonly (TraceEvent | undefined)[]): never {
+    violates(invariant, sentence, this.#trace, ...at);
   }
 }
 

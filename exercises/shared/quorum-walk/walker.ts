@@ -10,6 +10,7 @@ import {
   endingIn,
   fails,
   forEachWalk,
+  GRACE_MS,
   hangs,
   leap,
   list,
@@ -18,6 +19,7 @@ import {
   type ProcessId,
   restarts,
   says,
+  Scope,
   simulate,
   type Simulation,
   StubPeer,
@@ -26,6 +28,8 @@ import {
 } from '#harness';
 import type { ExampleMessage } from '../../../harness/engine/simulator/message-fields.ts';
 import { named, overdue } from '../client-operations.ts';
+import { findDeferredWork } from '../deferred-work.ts';
+import { lastProgressMs, unansweredLocally } from '../quorum-invariants.ts';
 import { isAbove } from '../versions.ts';
 import {
   KeyVersions,
@@ -56,6 +60,8 @@ export interface QuorumWalk<P extends Process<never>, T extends Task> extends Ca
   readonly demands: readonly Requirement[];
   /** How long an operation may outlast `patienceMs`, if another guarantee judges that limit. Default: 0. */
   readonly overtimeMs?: number;
+  /** The rules that judge the walk, from `QUORUM_WALK_RULES`. Default: all. */
+  readonly rules?: readonly string[] | undefined;
 }
 
 /**
@@ -121,9 +127,12 @@ function play<P extends Process<never>, T extends Task>(
     messages,
     maxEvents: MAX_EVENTS,
   });
-  const walker = new Walker(options, world);
-  for (const move of moves) walker.play(move);
-  walker.end();
+  const scope = new Scope(options.rules);
+  const walker = new Walker(options, world, scope);
+  scope.within(() => {
+    for (const move of moves) if (!scope.hasLeftTheScript) walker.play(move);
+    if (!scope.hasLeftTheScript) walker.end();
+  });
 }
 
 /** Enough for request numbers with two digits. */
@@ -133,7 +142,7 @@ const MANY_OPERATIONS = 600;
 const MAX_EVENTS = 500_000;
 /** So short that only waiting makes an operation time out. */
 export const LATENCY_MS = 1;
-/** A client may ask some replicas first and the others later, and their disks may be slow. */
+/** A client may ask some replicas first, and the others later. */
 const FINISH_MS = 160;
 /** The time that a client may take for messages that no operation waits for. */
 const SOON_MS = 1_000;
@@ -148,8 +157,10 @@ function isAsking({ stores, heard, task, made, op }: TrackedOperation): boolean 
 
 type TypeFilter = (type: string) => boolean;
 
+const isRequest: TypeFilter = (type) => type === 'fetch' || type === 'store';
+const isReply: TypeFilter = (type) => type === 'fetched' || type === 'stored';
 /** Whether a type of message is one that the attempt has added. */
-const isOwnType: TypeFilter = (type) => !['fetch', 'fetched', 'store', 'stored'].includes(type);
+const isOwnType: TypeFilter = (type) => !isRequest(type) && !isReply(type);
 
 /** The requests of one half of an operation: the lesson's, and any of the attempt's own. */
 const inHalf =
@@ -169,6 +180,7 @@ export class Walker<P extends Process<never>, T extends Task> {
   readonly #world: Simulation;
   readonly #client: ProcessId;
   readonly #monitor: Monitor;
+  readonly #scope: Scope;
   readonly #versionsByKey = new Map<string | undefined, KeyVersions>();
   /** The client's messages to each other process, and theirs to the client. */
   readonly #requests = new Map<ProcessId, TracedMessage[]>();
@@ -178,11 +190,14 @@ export class Walker<P extends Process<never>, T extends Task> {
   #isJudged = true;
   #eventsSeen: number;
   #lastRequest = 0;
+  /** If the client is a replica, too: the requests that it has got, and hasn't replied to yet. */
+  #unanswered = 0;
 
-  constructor(options: WalkerOptions<P, T>, world: Simulation) {
+  constructor(options: WalkerOptions<P, T>, world: Simulation, scope = new Scope()) {
     const { client, writers } = options;
     this.#options = options;
     this.#client = client;
+    this.#scope = scope;
     this.#world = world.boot();
     for (const id of world.ids.filter((each) => each !== client && !writers.includes(each))) {
       this.#world.hold(this.#client, id).hold(id, this.#client);
@@ -219,6 +234,7 @@ export class Walker<P extends Process<never>, T extends Task> {
         return this.#settle();
       case 'restart':
         this.#settle();
+        this.#letClientReply();
         restarts(this.#world, this.#client);
         return this.#wait(0);
     }
@@ -231,7 +247,9 @@ export class Walker<P extends Process<never>, T extends Task> {
 
   #begin(task: T, value: Stored): void {
     this.close();
+    if (this.#scope.hasLeftTheScript) return;
     this.#handOver(task);
+    this.#letClientReply();
     const by = this.#client;
     const own = task.quorum.replicas.includes(by)
       ? [[by, this.versionsOf(task.key).heldBy(by)] as const]
@@ -255,12 +273,26 @@ export class Walker<P extends Process<never>, T extends Task> {
     this.#monitor.operations.push(this.#operation);
     this.#world.call(by, task.op, (client) => this.#options.begins(client as P, task, value));
     this.#wait(0);
-    if (own.length < task.quorum.R || this.#open === undefined) return;
-    hangs(
-      this.#world,
-      by,
-      `${by} didn't answer a local ${task.op} at once. Its own copy is all that it needs.`,
-    );
+    if (own.length < task.quorum.R) return;
+    this.#awaitClient(() => this.#open === undefined);
+    if (this.#open) hangs(this.#world, by, unansweredLocally(by, task.op));
+  }
+
+  /** Lets time pass until something has happened that the client may have left to a short timer. */
+  #awaitClient(isDone: () => boolean): void {
+    const untilMs = this.#world.nowMs + GRACE_MS;
+    while (!isDone()) {
+      const { dueMs = Infinity } = findDeferredWork(this.#world, this.#client) ?? {};
+      if (dueMs > untilMs) return;
+      this.#wait(Math.max(LATENCY_MS, dueMs - this.#world.nowMs));
+      if (this.#world.nowMs >= untilMs) return;
+    }
+  }
+
+  /** The monitor takes it that the client has each value that has reached it, which is only sure once it has replied. */
+  #letClientReply(): void {
+    this.#awaitClient(() => this.#unanswered <= 0);
+    this.#unanswered = 0;
   }
 
   /** A key that moves to other replicas takes its newest value along. Otherwise, its quorums wouldn't overlap. */
@@ -312,7 +344,9 @@ export class Walker<P extends Process<never>, T extends Task> {
     const told = operation.op === 'write' || operation.task.isAtomic ? some(second, W) : asked;
     const group = () => (isAsking(operation) ? asked : told);
     const untilMs = this.#world.nowMs + FINISH_MS;
-    while (this.#open && this.#world.nowMs < untilMs) {
+    const isInTime = ({ nowMs, trace }: Simulation) =>
+      nowMs < untilMs || nowMs <= lastProgressMs(operation, trace) + GRACE_MS + PAUSE_MS;
+    while (this.#open && isInTime(this.#world)) {
       const { size } = this.#arrived;
       const only = isAsking(operation) ? inHalf('fetch') : undefined;
       for (const id of group()) this.#exchange(id, only);
@@ -322,7 +356,8 @@ export class Walker<P extends Process<never>, T extends Task> {
           this.#exchange(id, isOwnType, isOwnType);
       if (this.#arrived.size === size) this.#wait(PAUSE_MS);
     }
-    if (this.#open) this.#blame(operation, group());
+    if (this.#open)
+      this.#scope.within(() => this.#blame(operation, group()), `${operation.op} ends`);
   }
 
   /** While the operation is open, a replica gets some of its new messages, and some of the new replies come back. */
@@ -332,7 +367,7 @@ export class Walker<P extends Process<never>, T extends Task> {
   }
 
   /** These replicas should have been enough for the operation. */
-  #blame(operation: TrackedOperation, group: readonly ProcessId[]): never {
+  #blame(operation: TrackedOperation, group: readonly ProcessId[]): void {
     const type = isAsking(operation) ? 'fetch' : 'store';
     const arrivals = this.#world.trace.all('deliver');
     for (const id of group.filter((each) => each !== operation.by)) {
@@ -347,8 +382,8 @@ export class Walker<P extends Process<never>, T extends Task> {
         );
       }
       const got = arrivals.find(({ cause }) => cause === sent.index);
-      if (got && (this.replies.get(id)?.at(-1)?.index ?? 0) < got.index)
-        neverReplied(this.#world, got);
+      if (got === undefined || (this.replies.get(id)?.at(-1)?.index ?? 0) > got.index) continue;
+      return this.#scope.within(() => neverReplied(this.#world, got), 'replies');
     }
     const { R, W } = operation.task.quorum;
     hangs(
@@ -419,6 +454,8 @@ export class Walker<P extends Process<never>, T extends Task> {
         `${named(operation)} was given up after ${tookMs} ms, but it has ${patienceMs} ms.`,
       );
     }
+    // A write that ends early may still have its value in an outbox.
+    if (operation.op === 'write') this.#awaitClient(() => operation.made !== undefined);
     this.#probe(operation);
     this.#monitor.ends(operation, operation.end);
   }
@@ -433,6 +470,7 @@ export class Walker<P extends Process<never>, T extends Task> {
       request: ++this.#lastRequest,
     });
     this.#wait(LATENCY_MS);
+    this.#letClientReply();
   }
 
   #see(event: TraceEvent): void {
@@ -457,7 +495,8 @@ export class Walker<P extends Process<never>, T extends Task> {
       return;
     }
     this.#requests.get(to)?.push(event);
-    if (message.type !== 'fetch' && message.type !== 'store') return;
+    if (isReply(message.type)) this.#unanswered--;
+    if (!isRequest(message.type)) return;
     const task = this.#operation?.task;
     this.#monitor.checkAddress(event);
     if (message.type === 'store') this.#monitor.sends(event);
@@ -467,6 +506,7 @@ export class Walker<P extends Process<never>, T extends Task> {
   #seeArrived(event: TracedMessage): void {
     const { from, to, message, cause = 0 } = event;
     if (message.type === 'store') this.versionsOf(message.key).keep(to, shownBy(event));
+    if (to === this.#client && isRequest(message.type)) this.#unanswered++;
     const operation = this.#open;
     if (message.type !== 'fetched' || to !== operation?.by) return;
     if (cause < operation.index || !operation.requests.has(message.request)) return;

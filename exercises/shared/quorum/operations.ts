@@ -10,6 +10,7 @@ import {
 import { when } from '../wording.ts';
 import { came, did, named, operations, overdue } from '../client-operations.ts';
 import { type ClientInvariant, lastOperation } from './past.ts';
+import { remarkOnWaits } from './progress.ts';
 import type { Quorum, QuorumOf } from './quorum.ts';
 
 /** An operation ends once. */
@@ -66,7 +67,7 @@ export function checkEnds<More>(
     const why =
       ignored.length > 0
         ? `${list(ignored.map(({ process }) => process))} never replied to ${named(one)}, so it was given up.`
-        : `${named(one)} was given up, although ${enough}.`;
+        : `${named(one)} was given up, although ${enough}.${remarkOnWaits(one, trace, patienceMs)}`;
     stuck(why, trace, marks[0], ...ignored, marks[1]);
   }
 }

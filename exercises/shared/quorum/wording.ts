@@ -10,6 +10,11 @@ export function tooFew(names: readonly ProcessId[], did: string, needed: number)
   return `but ${only} had ${did}. It needs ${replicas}.`;
 }
 
+/** The sentence for a node that waits, although its operation needs no other node. */
+export function unansweredLocally(node: ProcessId, op: 'read' | 'write'): string {
+  return `${node} didn't answer a local ${op} at once. Its own copy is all that it needs.`;
+}
+
 /** One more sentence, if a reply to another operation has ended this one. */
 export function oldReplyHint(
   { request }: ClientOperation,

@@ -1,7 +1,7 @@
 // The row `at first`. A scripted client, dora, writes the first values, so the checks needn't know how a replica keeps them.
-import { neverReplied, type ProcessId, show, StubPeer } from '#harness';
+import { GRACE_MS, neverReplied, type ProcessId, show, StubPeer } from '#harness';
 import type { Versioned } from '../versions.ts';
-import { DISK_MS, type RegisterRun, withKey } from './exercise.ts';
+import { type RegisterRun, withKey } from './exercise.ts';
 
 /** Gives the replicas their first values in a schedule. */
 export class Author extends StubPeer<object> {
@@ -37,7 +37,7 @@ export function writeFirstValues(
     );
     const since = run.trace.length;
     for (const id of replicas) deliverTo(id);
-    expectAcknowledgements(run.runFor(DISK_MS), since);
+    expectAcknowledgements(run.runFor(GRACE_MS), since);
     // A call with the same words as its note gets no row of its own in a story.
     if (replicas.length >= run.context.quorum.W)
       run.call('dora', 'done', (dora) => (dora as Author).isDone());

@@ -1,14 +1,8 @@
 // How held messages arrive in the examples of a replicated register: once, or in some variants again and again.
-import { neverReplied, type ProcessId, talk, waitUntil } from '#harness';
+import { GRACE_MS, neverReplied, type ProcessId, talk, waitUntil } from '#harness';
 import { lastOf } from '../client-operations.ts';
 import type { ExampleRun } from './example-state.ts';
-import {
-  DISK_MS,
-  isRequest,
-  type RegisterMessage,
-  type RegisterRun,
-  SILENCE_MS,
-} from './exercise.ts';
+import { isRequest, type RegisterMessage, type RegisterRun, SILENCE_MS } from './exercise.ts';
 
 /** To deliver messages, a run needn't be able to wait for a client's timers. */
 type DeliveringRun = RegisterRun<ExampleRun['context']>;
@@ -61,7 +55,7 @@ export function deliverReplies(
   replicas: readonly ProcessId[],
 ): void {
   const findSilent = () => replicas.find((from) => nextMessage(run, from, client) === undefined);
-  waitUntil(run, () => findSilent() === undefined, DISK_MS);
+  waitUntil(run, () => findSilent() === undefined, GRACE_MS);
   run.settle();
   const silent = findSilent();
   if (silent !== undefined) {

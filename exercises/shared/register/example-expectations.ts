@@ -2,6 +2,7 @@
 import {
   fails,
   hangs,
+  impossible,
   list,
   type PlayedRow,
   type ProcessId,
@@ -10,6 +11,7 @@ import {
   waitUntil,
 } from '#harness';
 import { lastOf, named } from '../client-operations.ts';
+import { hasRunOutOfTime } from '../quorum-invariants.ts';
 import type { ExampleRun } from './example-state.ts';
 import { isStore, type RegisterMessage, SOON_MS, TRY_ALL_HINT } from './exercise.ts';
 
@@ -32,6 +34,7 @@ export function expectReplies(run: ExampleRun, { who, answers }: PlayedRow): voi
 export function expectResponse(run: ExampleRun, client: ProcessId, expected?: unknown): void {
   const last = lastOf(run.trace, client)!;
   if (last.end?.how !== 'responded') {
+    endIfOutOfTime(run, client);
     const enough = `although ${list(repliersTo(run, client))} replied. That's enough`;
     const targets = storeTargetsOf(run, client);
     const isTooFew = targets.length > 0 && targets.length < run.context.quorum.W;
@@ -69,12 +72,22 @@ export function failUnsentValue(
   client: ProcessId,
   missing: readonly ProcessId[],
 ): never {
+  endIfOutOfTime(run, client);
   const value = show(lastOf(run.trace, client)?.value);
   const sentence =
     storeTargetsOf(run, client).length > 0
       ? `${client} didn't send ${value} to ${list(missing)} in time. ${TRY_ALL_HINT}`
       : `${client} never sent out ${value}, although ${list(repliersTo(run, client))} replied. That's enough.`;
   hangs(run, client, sentence);
+}
+
+/**
+ * A table lets the replicas answer one after the other, so their waits add up more than they would in a real run. If
+ * that uses up an operation's time, the table ends without a verdict, and `ends-in-time` judges the limit.
+ */
+function endIfOutOfTime({ trace, context }: ExampleRun, client: ProcessId): void {
+  if (hasRunOutOfTime(lastOf(trace, client)!, trace, context.exercise.patienceMs))
+    impossible(`${client} has run out of time`);
 }
 
 /** The messages that were sent or delivered since a client began its last operation. */

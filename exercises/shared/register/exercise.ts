@@ -55,8 +55,6 @@ export function beginOperation(run: RegisterRun, id: ProcessId, request: Registe
 }
 
 export const TRY_ALL_HINT = 'Any replica can be down, so a client has to try all of them.';
-/** The time that an answer may take because of a slow disk. */
-export const DISK_MS = 50;
 /** The longest time that a client may wait for some replicas before it asks the others. */
 export const SILENCE_MS = 100;
 /** Long enough for every message to arrive. */

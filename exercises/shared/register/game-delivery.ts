@@ -1,8 +1,8 @@
 // How messages arrive in the game of a replicated register. The network keeps each one, because a row may repeat it.
-import { impossible, neverReplied, type ProcessId, violated, waitUntil } from '#harness';
+import { GRACE_MS, impossible, neverReplied, type ProcessId, violated, waitUntil } from '#harness';
 import { crashesAtOnce } from '../crashes-at-once.ts';
 import { lastOf } from '../client-operations.ts';
-import { DISK_MS, isRequest, isStore, type RegisterMessage } from './exercise.ts';
+import { isRequest, isStore, type RegisterMessage } from './exercise.ts';
 import { answerersOf, type GameRun, hasQuorum, isOver, operationOf } from './game-state.ts';
 
 /** Enough to ask again, write back again, and ask once more. */
@@ -18,7 +18,7 @@ export function deliverRequest(
   const since = run.trace.length;
   deliver(run, client, replica, request);
   const reply = () => sentSince(run, since, replica, client)[0];
-  if (!waitUntil(run, () => reply() !== undefined, DISK_MS)) {
+  if (!waitUntil(run, () => reply() !== undefined, GRACE_MS)) {
     const asked = run.trace.all('deliver').find(({ index }) => index >= since);
     if (asked !== undefined) neverReplied(run, asked);
   }
@@ -38,7 +38,7 @@ export function deliverAndCrash(
   const before = countCrashes();
   crashesAtOnce(run, replica);
   deliver(run, client, replica, store);
-  waitUntil(run, () => countCrashes() > before, DISK_MS);
+  waitUntil(run, () => countCrashes() > before, GRACE_MS);
   run.crash(replica).restart(replica);
 }
 

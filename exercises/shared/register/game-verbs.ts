@@ -9,6 +9,7 @@
 // A function that returns false ends the run, because the program has taken another way that's allowed.
 import {
   fails,
+  GRACE_MS,
   hangs,
   impossible,
   list,
@@ -23,7 +24,6 @@ import { isAbove, versionOf } from '../versions.ts';
 import { writeFirstValues } from './author.ts';
 import {
   beginOperation,
-  DISK_MS,
   isStore,
   type RegisterRequest,
   SILENCE_MS,
@@ -171,7 +171,7 @@ function playStorePhase(run: GameRun, { who, answers }: PlayedRow): void {
   // A read may leave its write-back to a short timer.
   const hasGoneOn = () =>
     lastOf(run.trace, who)?.end !== undefined || sentSince(run, since, who).some(isStore);
-  if (op === 'read') waitUntil(run, hasGoneOn, DISK_MS);
+  if (op === 'read') waitUntil(run, hasGoneOn, GRACE_MS);
   for (const [to, cell] of answers) {
     const findStore = () => sentSince(run, since, who, to).find(isStore);
     // A write may send its value to some replicas first, and to the others when those stay silent.

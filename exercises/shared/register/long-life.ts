@@ -1,6 +1,7 @@
 // The long life of a register's replica, for `crashInLongLife` (../long-lives.ts): many writes, and then a fetch.
 import {
   checkSmallest,
+  GRACE_MS,
   type Process,
   type ProcessId,
   restarts,
@@ -14,7 +15,6 @@ import {
 import { isDone, operations } from '../client-operations.ts';
 import { crashInLongLife } from '../long-lives.ts';
 import { when } from '../wording.ts';
-import { DISK_MS } from './exercise.ts';
 
 interface LongLife<P extends Process<never>> {
   /** Sets up a fresh run, in which the replica only hears from `carol`, a stub peer. */
@@ -59,7 +59,7 @@ export function crashOldReplica<P extends Process<never>>({
 }
 
 /** Enough for a round trip and a slow disk. */
-const STEP_MS = DISK_MS + 30;
+const STEP_MS = GRACE_MS + 30;
 
 /** The replica's answer to carol's fetch has the last value that it has confirmed, or a later one. */
 function checkFetched(trace: Trace, replica: ProcessId): void {

@@ -51,7 +51,7 @@ export default mistakes({
         'cells = new Map<string, Versioned>();\n\n  held(key: string): Versioned {',
       ],
     ],
-    breaks: 'replica-keeps-newest',
+    breaks: 'survives-crashes',
     lesson:
       'A restart wipes all fields. The replica had acknowledged the value, so it has to be on disk.',
   },
@@ -167,7 +167,7 @@ export default mistakes({
   held(key: string)`,
       ],
     ],
-    breaks: 'replica-keeps-newest',
+    breaks: 'survives-crashes',
     needs: 'a copy of a store that arrives before the flush',
     lesson:
       "The copy isn't newer than what the replica has written, but that isn't flushed yet. Its acknowledgement has to wait, too.",
@@ -257,7 +257,7 @@ export default mistakes({
       ],
       ['  counter = 0;\n', '  counter = 0;\n  answered = 0;\n'],
     ],
-    breaks: 'time-out-is-pending',
+    breaks: 'fresh-reads',
     lesson: 'Those replies are out of date by now. Start each operation with no replies.',
   },
   'keeps the quorum of its first operation': {
@@ -681,7 +681,7 @@ export default mistakes({
   held(key: string)`,
       ],
     ],
-    breaks: 'survives-crashes',
+    breaks: 'replica-keeps-newest',
     lesson:
       'Two keys can have the same hash, and then they overwrite each other. Use the key itself.',
   },
@@ -751,6 +751,44 @@ export default mistakes({
     needs: 'two stores that arrive before the same flush',
     lesson:
       'Both are newer than what the disk has, but the second may be older than the first. Compare when you write.',
+  },
+  'fills a cache in the background, without comparing versions': {
+    edit: [
+      [
+        '      this.disk.flush();\n',
+        `      this.disk.flush();
+      this.recent.push([key, { version, value }]);
+      if (this.recent.length === 4) {
+        if (this.batches.length === 0) this.setTimer('cache', 10);
+        this.batches.push(this.recent.splice(0));
+      }
+`,
+      ],
+      [
+        'return this.disk.read<Versioned>(key) ?? neverWritten;',
+        `const waiting = [...this.batches.flat(), ...this.recent].some(([its]) => its === key);
+    const cached = waiting ? undefined : this.cache.get(key);
+    return cached ?? this.disk.read<Versioned>(key) ?? neverWritten;`,
+      ],
+      [
+        '  held(key: string)',
+        `  recent: [string, Versioned][] = [];
+  batches: [string, Versioned][][] = [];
+  cache = new Map<string, Versioned>();
+
+  override timeout(): void {
+    for (const batch of this.batches) this.cache.set(...batch.shift()!);
+    this.batches = this.batches.filter((batch) => batch.length > 0);
+    if (this.batches.length > 0) this.setTimer('cache', 10);
+  }
+
+  held(key: string)`,
+      ],
+    ],
+    breaks: 'replica-keeps-newest',
+    needs: 'a burst of different keys, and newer versions of them a few ms later',
+    lesson:
+      'A later batch can get to a key before an earlier one does, which then puts its older value into the cache. Compare versions wherever a value replaces another.',
   },
   'takes null for a deletion, and cleans it up after ten days': {
     edit: [

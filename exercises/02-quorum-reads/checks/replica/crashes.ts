@@ -5,6 +5,7 @@ import {
   crashAnywhere,
   crashesInRareSteps,
   type Draw,
+  Scope,
   walks,
 } from '#harness';
 import { LARGE } from '../../../shared/variants.ts';
@@ -20,10 +21,24 @@ type CheckSteps = (steps: readonly Step[], planCrash?: (world: World) => World) 
 /** Returns three checks for an `example`, which judge by the test file's invariant and draw from its generator. */
 export function crashTestsWith(invariant: ReplicaInvariant, anyStep: (draw: Draw) => Step) {
   const checkReplies = inEachReply(invariant);
-  const checkSteps: CheckSteps = (steps, planCrash) => {
-    const run = playSteps(steps, planCrash);
+  const checkRun = (run: ReplicaRun) => {
     checkReplies(run);
     repliesToAll(run);
+  };
+  const checkSteps: CheckSteps = (steps, planCrash) => {
+    const scope = new Scope(['survives']);
+    const checkWithoutCrashes = () =>
+      checkRun(playSteps(steps.filter(({ does }) => does !== 'restart' && does !== 'crashes')));
+    // This is only the case when the run is played again for that rule.
+    if (scope.judges('keeps')) checkWithoutCrashes();
+    const run = playSteps(steps, planCrash);
+    try {
+      checkRun(run);
+    } catch (error) {
+      // A replica that also fails without the crashes has a mistake that `replica-keeps-newest` is about.
+      scope.within(checkWithoutCrashes, 'keeps');
+      if (!scope.hasLeftTheScript) throw error;
+    }
     return run;
   };
   return {
@@ -35,19 +50,31 @@ export function crashTestsWith(invariant: ReplicaInvariant, anyStep: (draw: Draw
 
 /** Crash-point testing: while a replica stores these values, it crashes after each thing that it writes or sends. */
 function crashesAtEachPoint(checkSteps: CheckSteps, values: readonly Value[]) {
-  const steps = values.flatMap((value, i) => [storeStep(i, 'x', value), fetchStep(i)]);
+  const oneByOne = values.flatMap((value, i) => [storeStep(i, 'x', value), fetchStep(i)]);
+  // A copy may arrive while the replica is still saving the first `store`.
+  const withCopies = values.map((value, i) => ({
+    ...storeStep(i, 'x', value),
+    times: 2,
+    pauseMs: 0,
+  }));
   // What the disk loses in the crash. Each point is tried with each loss.
   const losses = ['nothing', 'unflushed', 'torn-tail', 'last-character'] as const;
-  return () =>
-    crashAnywhere('r1', (planCrash) => checkSteps([...steps, RESTART], planCrash), losses);
+  return (): void => {
+    for (const steps of [oneByOne, withCopies])
+      crashAnywhere('r1', (planCrash) => checkSteps([...steps, RESTART], planCrash), losses);
+  };
 }
 
 const STEPS_PER_WALK = 20;
 const CRASH_ONE_IN = 4;
+const RESTART_ONE_IN = 6;
 
-/** Checks `count` runs of random steps. r1 may crash in the middle of a step or a start, which may tear an append. */
+/** Checks `count` runs of random steps. r1 may restart between two, or crash in the middle of a step or a start, which may tear an append. */
 function checkWalks(checkSteps: CheckSteps, anyStep: (draw: Draw) => Step, count: number): void {
-  const stepOf = (draw: Draw) => (draw.chance(CRASH_ONE_IN) ? anyCrash(draw) : anyStep(draw));
+  const stepOf = (draw: Draw) => {
+    if (draw.chance(CRASH_ONE_IN)) return anyCrash(draw);
+    return draw.chance(RESTART_ONE_IN) ? RESTART : anyStep(draw);
+  };
   const stepsOf = (draw: Draw) => [
     ...Array.from({ length: STEPS_PER_WALK }, () => stepOf(draw)),
     RESTART,
@@ -72,7 +99,7 @@ const KEYS_REPEAT_AFTER = 560;
 
 /** One long run, with more keys and more versions of x than a cache of 256 would hold. */
 function checkLongLife(checkSteps: CheckSteps): void {
-  const stores = Array.from({ length: STORES }, (_, i) => {
+  const stores = Array.from({ length: STORES }, (_, i): Step => {
     const key = i % 2 ? 'x' : (COLLIDING_KEYS[i / 2] ?? `k${i % KEYS_REPEAT_AFTER}`);
     const value = i === SMALL_STORES ? 'long'.padEnd(LARGE.characters, '.') : i;
     return storeStep(i, key, value, i < SMALL_STORES ? i + 1 : LARGE.clockMs + i);

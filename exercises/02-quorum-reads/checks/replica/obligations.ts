@@ -1,9 +1,8 @@
 // Progress of one replica, r1: it has to reply to each fetch and each store.
-import { neverReplied, show, stuck, type Trace, unexpected } from '#harness';
+import { GRACE_MS, neverReplied, show, stuck, type Trace, unexpected } from '#harness';
 import { isAbove, nameOf } from '../../../shared/versions.ts';
 import type { Message, Store } from '../../quorum-reads.ts';
 import type { ReplicaRun } from './one-replica.ts';
-import { DISK_MS } from './step.ts';
 
 /** A request or a reply. An answer may add other messages, which needn't name a key. */
 type AboutKey = Extract<Message, { type: 'fetch' | 'fetched' | 'store' | 'stored' }>;
@@ -24,7 +23,7 @@ export function repliesToAll(run: ReplicaRun): void {
     const namesRequest = (reply: Partial<AboutKey>) =>
       (reply.request ?? request) === request && (reply.key ?? key) === key;
     if (sent.some((each) => isReply(each) && namesRequest(each.message as AboutKey))) continue;
-    if (allCrashes.some(({ index, at }) => index > asked.index && at <= asked.at + DISK_MS))
+    if (allCrashes.some(({ index, at }) => index > asked.index && at <= asked.at + GRACE_MS))
       continue;
     // The request has no reply, so the check fails. The rest only chooses the sentence.
     const wrong = sent.find((each) => isReply(each) && each.cause === asked.index);

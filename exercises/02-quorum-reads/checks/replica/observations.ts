@@ -24,13 +24,22 @@ export type ReplicaInvariant = (
 ) => boolean | string | WhyNotReply;
 
 /** The kinds of trace entries that the rule reads. 'forgot' says what a crash has `left` on a disk. */
-export const OBSERVED = ['send', 'deliver', 'append', 'forgot'] as const;
+export const OBSERVED = ['send', 'deliver', 'append', 'forgot', 'crash'] as const;
 
-/** The rule that judges each `fetched` by this invariant. */
-export function replicaRuleOf(invariant: ReplicaInvariant): Rule<Message> {
+/**
+ * The rules that judge each `fetched` by this invariant. A replica that has crashed is judged under another name,
+ * because a different guarantee is about its disk.
+ */
+export function replicaRulesOf(invariant: ReplicaInvariant) {
+  return { keeps: ruleOf(invariant, false), survives: ruleOf(invariant, true) };
+}
+
+function ruleOf(invariant: ReplicaInvariant, isAfterCrash: boolean): Rule<Message> {
   return (reply, history) => {
     if (reply.type !== 'fetched') return undefined;
     const { by, key } = reply;
+    const hasCrashed = history.last('crash', { by }) !== undefined;
+    if (hasCrashed !== isAfterCrash) return undefined;
     const received = history.all('got store', { key, by });
     const result = invariant(reply, { received, confirmed: confirmedBefore(reply, history) });
     if (result === true) return undefined;

@@ -1,6 +1,7 @@
 // One replica, r1, among scripted clients. So a replica can be tested before the attendee has written a client.
 import {
   crashes,
+  GRACE_MS,
   leap,
   LEAP_MS,
   type ProcessId,
@@ -13,8 +14,8 @@ import {
 import { isSame } from '../../../shared/versions.ts';
 import { type Fetch, Replica, type Store } from '../../quorum-reads.ts';
 import { messages } from '../cluster.ts';
-import { OBSERVED, type ReplicaInvariant, replicaRuleOf, showDisk } from './observations.ts';
-import { DISK_MS, type Step } from './step.ts';
+import { OBSERVED, type ReplicaInvariant, replicaRulesOf, showDisk } from './observations.ts';
+import { type Step, storesOf } from './step.ts';
 
 export type World = Simulation<Replica | StubPeer>;
 
@@ -38,7 +39,7 @@ export function inEachReply(invariant: ReplicaInvariant): (run: ReplicaRun) => v
     sizes: [1],
     messages,
     observes: OBSERVED,
-    invariants: { keeps: replicaRuleOf(invariant) },
+    invariants: replicaRulesOf(invariant),
     showDisk,
     obligations: [],
     verbs: [],
@@ -51,29 +52,33 @@ export function playSteps(steps: readonly Step[], planCrash = (world: World) => 
   const world = planCrash(simulate<Replica | StubPeer>(oneReplica()));
   const sent: Sent[] = [];
   const begun: number[] = [];
-  for (const step of steps) {
-    begun.push(world.boot().trace.length);
+  const play = (step: Step): void => {
+    if (step.does === 'burst') for (const store of storesOf(step, sent.length)) play(store);
     if (step.does === 'crashes') crashes(world, 'r1', step);
     if (step.does === 'restart') {
       world.loseAtCrash('r1', world.trace.all('crash').length + 1, 'unflushed').crash('r1');
       if (step.again) crashes(world, 'r1', step.again);
       world.restart('r1').runFor(0);
     }
-    if (step.does === 'idle') leap(world.runFor(DISK_MS), 365 * LEAP_MS.days);
-    if (step.does !== 'ask') continue;
+    if (step.does === 'idle') leap(world.runFor(GRACE_MS), 365 * LEAP_MS.days);
+    if (step.does !== 'ask') return;
     const message = asLegalRequest(step.client, step.message, sent);
     sent.push({ ...message, client: step.client });
     for (let count = 0; count < step.times; count++) {
       says(world, step.client, 'r1', { ...message });
       world.runFor(step.pauseMs);
     }
+  };
+  for (const step of steps) {
+    begun.push(world.boot().trace.length);
+    play(step);
   }
-  world.runFor(DISK_MS);
+  world.runFor(GRACE_MS);
   for (const [i, key] of [...new Set(sent.map(({ key }) => key))].entries())
     says(world, 'carol', 'r1', { type: 'fetch', request: i + 1, key });
   // A replica has to ignore a type of message that it doesn't know.
   says(world, 'bob', 'r1', { type: 'gossip' });
-  return { trace: world.runFor(DISK_MS).trace, messages: world.messages, begun };
+  return { trace: world.runFor(GRACE_MS).trace, messages: world.messages, begun };
 }
 
 type Sent = (Fetch | Store) & { readonly client: ProcessId };

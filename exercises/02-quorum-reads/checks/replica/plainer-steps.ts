@@ -2,18 +2,22 @@
 import { plainValuesIn } from '#harness';
 import { isAbove, nameOf } from '../../../shared/versions.ts';
 import type { Fetch, Store } from '../../quorum-reads.ts';
+import type { Step } from './step.ts';
 
 type Request = Fetch | Store;
 
-/** Yields the variants of these steps that have one plainer key, number or value. */
-export function* plainerSteps<Step extends { readonly does: string; readonly message?: Request }>(
-  steps: readonly Step[],
-): Iterable<readonly Step[]> {
-  const requests = steps.flatMap(({ message }) => message ?? []);
+/** Yields the variants of these steps that have a smaller burst, or one plainer key, number or value. */
+export function* plainerSteps(steps: readonly Step[]): Iterable<readonly Step[]> {
+  for (const [nth, step] of steps.entries()) {
+    if (step.does !== 'burst') continue;
+    for (let keys = 1; keys < step.keys; keys++) yield steps.with(nth, { ...step, keys });
+    for (let again = 1; again < step.again; again++) yield steps.with(nth, { ...step, again });
+  }
+  const requests = steps.flatMap((step) => (step.does === 'ask' ? [step.message] : []));
   for (const plainer of plainerRequests(requests)) {
     if (JSON.stringify(plainer) === JSON.stringify(requests)) continue;
     yield steps.map((step) =>
-      step.message ? { ...step, message: plainer[requests.indexOf(step.message)] } : step,
+      step.does === 'ask' ? { ...step, message: plainer[requests.indexOf(step.message)]! } : step,
     );
   }
 }

@@ -27,7 +27,10 @@ const situations: Situations<Trace> = {
     30,
     (trace) => storesTo(trace).some(({ value }) => FALSY.includes(value)),
   ],
-  'a replica restarted': [15, (trace) => trace.all('restart').length > 0],
+  'many different keys arrived at once': [
+    10,
+    (trace) => new Set(storesTo(trace).map(({ key }) => key)).size > 10,
+  ],
 };
 
 export const replicaCovers = percentsOf(situations);
