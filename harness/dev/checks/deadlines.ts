@@ -14,12 +14,22 @@ export interface Deadline {
 
 export const DEADLINES: readonly Deadline[] = [
   // A write takes four messages in a row, so four long waits don't fit into an operation's timeout.
-  ...Object.entries({ '02': 'ends-in-time', '03': 'ends-in-time', '08': 'answers-again' }).map(
-    ([exercise, guarantee]): Deadline => ({
-      exercise,
-      lesson: 'all those waits have to fit into the 200 ms',
-      rewrites: ['slow inbox'],
-      guarantees: [guarantee],
-    }),
-  ),
+  {
+    exercise: '02',
+    lesson: 'all those waits have to fit into the 200 ms',
+    rewrites: ['slow inbox'],
+    guarantees: ['ends-in-time'],
+  },
+  {
+    exercise: '03',
+    lesson: 'all those waits have to fit into the 200 ms',
+    rewrites: ['slow inbox'],
+    guarantees: ['ends-in-time'],
+  },
+  {
+    exercise: '08',
+    lesson: 'all those waits have to fit into the 200 ms',
+    rewrites: ['slow inbox'],
+    guarantees: ['answers-again'],
+  },
 ];
