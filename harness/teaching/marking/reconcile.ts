@@ -27,6 +27,11 @@ export function reconcileOutcomes(
     return { ...outcome, ...told, verdict: how, points, shownBy: other.id } as Outcome;
   };
 
+  // Several guarantees may be about one rule, each in other situations. If one of them is red, a run that has left the rule
+  // out has nothing to add.
+  const isShown = (rule?: string) =>
+    rule !== undefined && outcomes.some(({ brokeRule }) => brokeRule === rule);
+
   const afterInvariants = outcomes.map((outcome) => {
     const { invariants = [] } = outcome;
     if (!passes(outcome)) return outcome;
@@ -37,7 +42,10 @@ export function reconcileOutcomes(
       const sentence = `${failureFactsOf(other).sentence} See ${other.id} for that run.`;
       return revokePass(outcome, other, 'violated', sentence);
     }
-    const withFollowUp = outcomes.find(({ consequence }) => consequence?.id === outcome.id);
+    const withFollowUp = outcomes.find(
+      ({ consequence }) =>
+        consequence?.id === outcome.id && !isShown(consequence.foundBy?.onlyInvariant),
+    );
     if (withFollowUp === undefined || outcome.verdict !== 'holds') return outcome;
     return {
       ...outcome,
