@@ -1,9 +1,9 @@
 // Some rules of the lesson harm no safety property, and the rest of the election works without them. Each is only judged
 // by the guarantee that `judges` it, so that breaking it costs no other points.
-import { says, simulate, StubPeer, type Process } from '#harness';
+import { GRACE_MS, says, simulate, StubPeer, type Process } from '#harness';
 import type { Election } from '../../shared/election/cluster.ts';
 import type { MonitorSetting } from '../../shared/election/monitor.ts';
-import { type ElectionPost, grantsVote, MAX_DELAY_MS } from '../../shared/election/protocol.ts';
+import { type ElectionPost, grantsVote } from '../../shared/election/protocol.ts';
 import { RaftServer } from '../raft-leader-election.ts';
 import { attempt } from './cluster.ts';
 
@@ -37,7 +37,7 @@ function answersTo(...terms: readonly number[]): readonly ElectionPost[] {
   for (const term of terms) {
     const request = { term, candidateId: 's2', lastLogIndex: 0, lastLogTerm: 0 };
     says(world, 's2', 's1', { type: 'RequestVote', ...request });
-    world.runFor(MAX_DELAY_MS);
+    world.runFor(GRACE_MS);
   }
   const sent = world.trace.all('send') as readonly ElectionPost[];
   return sent.filter(({ message }) => message.type === 'RequestVoteReply');

@@ -11,11 +11,16 @@ import {
 } from '#harness';
 import { electionServers, MAX_ELECTION_EVENTS } from '../../shared/election/cluster.ts';
 import { ELECTION_OBLIGATIONS, type ElectionObligation } from '../../shared/election/monitor.ts';
-import { ELECTION_DEFINITION, monitorsFor } from '../../shared/election/tables.ts';
+import {
+  awaitDeferredWork,
+  ELECTION_DEFINITION,
+  monitorsFor,
+} from '../../shared/election/tables.ts';
 import { drawnCluster, electionVariants } from '../../shared/election/variants.ts';
 import { allRemedies, type Message, type Settings } from '../election-stall-lab.ts';
-import { attemptWith, type Context, messages, only, OPERATOR } from './cluster.ts';
+import { attemptWith, type Context, messages, only, OPERATOR, type RaftRun } from './cluster.ts';
 import { gameVerbs } from './game-verbs.ts';
+import type { Monitor } from './monitor/monitor.ts';
 import { type Invariant, type RaftRules, rulesOf } from './observations.ts';
 import { initial, next, type State } from './state.ts';
 import { NO_LATENCY, verbs } from './verbs.ts';
@@ -63,6 +68,11 @@ export function protocolWith(invariants: RaftRules, remedies: Settings): Raft {
       rows.some(({ deed }) => deed === NO_LATENCY) ? 0 : LATENCY_MS,
     ),
     verbs,
+    onSettle(run) {
+      awaitDeferredWork(run);
+      if (hasWaitedTooLong(run)) run.scope.hasLeftTheScript = true;
+      ELECTION_DEFINITION.onSettle(run);
+    },
     // Each table is played in three variants. In the second, messages take no time. So a leader is heard at 0 ms, which
     // an attempt may mistake for "never".
     variants: (table) =>
@@ -70,6 +80,20 @@ export function protocolWith(invariants: RaftRules, remedies: Settings): Raft {
         nth === 1 ? [{ deed: NO_LATENCY, answers: new Map() }, ...rows] : rows,
       ),
   });
+}
+
+/**
+ * Whether a server may have given up on its leader only because the rows have waited for deferred work. The cells then no
+ * longer fit, but the monitors go on judging each decision by its real time.
+ */
+function hasWaitedTooLong({ context, nowMs }: RaftRun): boolean {
+  const monitors = [...context.monitors.values()];
+  const waitedMs = monitors.reduce((sum, each) => sum + each.waitedMs, 0);
+  const isAlive = (server: Monitor, atMs: number) => server.leaderAt(atMs).is === 'alive';
+  return (
+    waitedMs > 0 &&
+    monitors.some((each) => isAlive(each, nowMs - waitedMs) && !isAlive(each, nowMs))
+  );
 }
 
 /**

@@ -4,7 +4,7 @@
 import type { Draw, ProcessId } from '#harness';
 import { isLogBehind, logEnd } from '../../shared/election/protocol.ts';
 import { ElectionRivals, type RivalsSetting } from '../../shared/election/rivals.ts';
-import type { Settings } from '../election-stall-lab.ts';
+import type { RaftServer, Settings } from '../election-stall-lab.ts';
 import { attemptWith } from './cluster.ts';
 import { PATIENCE_MS, SHORT_SILENCE_MS } from './monitor/check-quorum-rules.ts';
 import type { Monitor } from './monitor/monitor.ts';
@@ -28,11 +28,17 @@ export class Rivals extends ElectionRivals<Monitor> {
     ...this.moves,
     'the leader is silent for about the shortest timeout': (draw: Draw) => {
       // Just before the server stops counting on its leader, or just after.
-      const ms = this.#settings.electionTimeoutMs.min + draw.pick([-2, 1]);
-      this.letTimePass(Math.max(0, (this.#server.heartbeat?.at ?? 0) + ms - this.world.nowMs));
+      // If it has queued the heartbeat, it will probably take as long over the next request.
+      const { heartbeat } = this.#server;
+      const delayMs = heartbeat ? this.#server.handledAt(heartbeat) - heartbeat.at : 0;
+      const ms = this.#settings.electionTimeoutMs.min + draw.pick([-2 - delayMs, 1 + delayMs]);
+      this.letTimePassUntil((heartbeat?.at ?? 0) + ms);
     },
-    'a successor asks': (draw: Draw) =>
-      this.requestVote(draw.pick(this.peers), this.drawTerm(draw), { isTransfer: true }),
+    'a successor asks': (draw: Draw) => {
+      const [from, term] = [draw.pick(this.peers), this.drawTerm(draw)];
+      if (this.#pickSuccessor(from, term - 1, draw))
+        this.requestVote(from, term, { isTransfer: true });
+    },
     'the leader hands over': (draw: Draw) => {
       const term = this.drawTerm(draw);
       const from = this.electPeer(term, draw);
@@ -106,6 +112,17 @@ export class Rivals extends ElectionRivals<Monitor> {
       if (this.#server.role === 'pre-candidate') this.#answerPreVote(from, term, term + 1, true);
   }
 
+  /** The leader of a term picks a stub peer to take over. Returns false if that term has no leader that could. */
+  #pickSuccessor(successor: ProcessId, term: number, draw: Draw): boolean {
+    const { id, role, term: ownTerm } = this.#server;
+    if (role !== 'leader' || ownTerm !== term) return this.electPeer(term, draw) !== undefined;
+    this.world.call(id, `wants ${successor} to lead`, (server) =>
+      (server as unknown as RaftServer).transferTo(successor),
+    );
+    this.letTimePass(0);
+    return this.termsSentTo(successor, 'TimeoutNow').includes(term);
+  }
+
   #sendPreVote(from: ProcessId, nextTerm: number): void {
     const question = { type: 'PreVote', nextTerm, candidateId: from, ...logEnd(this.logs[from]) };
     this.deliver(from, question);
@@ -120,8 +137,9 @@ export class Rivals extends ElectionRivals<Monitor> {
   /** These peers answer heartbeats, as rarely as they may, until that time or until the leader steps down. */
   #answerUntil(untilMs: number, peers: readonly ProcessId[]): void {
     while (this.#server.role === 'leader' && this.world.nowMs < untilMs) {
+      const { nowMs } = this.world;
       this.answerHeartbeat(peers);
-      this.letTimePass(Math.min(this.maxAnswerGapMs, Math.ceil(untilMs - this.world.nowMs)));
+      this.letTimePassUntil(nowMs + Math.min(this.maxAnswerGapMs, Math.ceil(untilMs - nowMs)));
     }
   }
 }

@@ -3,7 +3,6 @@
 // A row's `answers` are its cells, by server. A message that's held stays in the network until a later row delivers it.
 import { ANY, type PlayedRow, type ProcessId, verbsFor } from '#harness';
 import { tells } from '../../shared/deliveries.ts';
-import { MAX_DELAY_MS } from '../../shared/election/protocol.ts';
 import {
   deliverLatest,
   deliverReplies,
@@ -124,6 +123,6 @@ export function transferLead(run: RaftRun, id: ProcessId, successor: ProcessId):
   const since = run.trace.length;
   run.call(id, `wants ${successor} to lead`, (server: RaftServer) => server.transferTo(successor));
   // The leader may hold its message back for a moment.
-  run.until(() => sentByServer(run, id, 'TimeoutNow', since).length > 0, MAX_DELAY_MS);
+  run.until(() => sentByServer(run, id, 'TimeoutNow', since).length > 0);
   deliverLatest(run, id, successor, { type: 'TimeoutNow' });
 }

@@ -52,8 +52,5 @@ export function isLogBehind(log: LogTerms | undefined, other: LogTerms | undefin
 /** The longest that a leader may be silent. */
 export const LEADER_SILENCE_MS = 100;
 
-/** The longest that a server may hold a message back, for example until its disk has flushed. */
-export const MAX_DELAY_MS = 20;
-
 // A schedule postpones each wait, so that a server only campaigns when a row says so.
 export { POSTPONED_MS } from '#harness';

@@ -26,7 +26,7 @@ import type { ElectionMonitor, MonitorSetting } from './monitor.ts';
 
 export type RivalsSetting = Omit<MonitorSetting, 'trace'> & {
   /**
-   * Whether every other move comes before the messages that the server holds back. A monitor can't say what the server owes
+   * Whether every other move comes before the work that the server has deferred. A monitor can't say what the server owes
    * then, so this is for a walk without `duties`, whose trace the invariants judge.
    */
   readonly interrupts?: boolean;
@@ -43,7 +43,7 @@ export class ElectionRivals<Monitor extends ElectionMonitor = ElectionMonitor> {
   protected reachablePeers: readonly ProcessId[];
   readonly #firstTerm: number;
   readonly #interrupts: boolean;
-  /** How often the server has held a message back. */
+  /** How often the server has deferred its work. */
   #delays = 0;
   /** Whom each stub peer has voted for, by `s2 4`. */
   readonly #votes = new Map<string, ProcessId>();
@@ -78,7 +78,7 @@ export class ElectionRivals<Monitor extends ElectionMonitor = ElectionMonitor> {
     this.letTimePass(1);
   }
 
-  /** Whether the server has left a message to a short timer, so that the walk could be played again with `interrupts`. */
+  /** Whether the server has left work to a short timer, so that the walk could be played again with `interrupts`. */
   get hasDeferredWork(): boolean {
     return this.#delays > 0;
   }
@@ -267,8 +267,9 @@ export class ElectionRivals<Monitor extends ElectionMonitor = ElectionMonitor> {
     // Sometimes an answer from the last term that it led comes after each new one.
     const wins = this.referee.wins.slice(-draw.pick([1, 1, 2])).toReversed();
     for (let left = draw.integer(1, 9); left > 0 && this.referee.role === 'leader'; left--) {
+      const nextMs = this.world.nowMs + everyMs;
       for (const { term } of wins) this.answerHeartbeat(peers, term);
-      this.letTimePass(everyMs);
+      this.letTimePassUntil(nextMs);
     }
   }
 
@@ -295,10 +296,15 @@ export class ElectionRivals<Monitor extends ElectionMonitor = ElectionMonitor> {
     this.letTimePass(0);
   }
 
+  /** A move that needs an exact gap uses this, because its deliveries take time if the server defers its work. */
+  protected letTimePassUntil(atMs: number): void {
+    this.letTimePass(Math.max(0, atMs - this.world.nowMs));
+  }
+
   protected letTimePass(ms: number): void {
     this.world.runFor(ms);
-    if (this.referee.isHoldingBack && ++this.#delays % 2 === 0 && this.#interrupts) return;
-    this.referee.awaitLateMessages(this.world);
+    if (this.referee.isDeferring && ++this.#delays % 2 === 0 && this.#interrupts) return;
+    this.referee.awaitDeferredWork(this.world);
     for (const { sent } of this.referee.catchUp(this.world.nowMs)) {
       for (const { to, message } of sent) {
         const byReceiver = this.#sent.getOrInsert(message.type, {});

@@ -3,10 +3,15 @@ import { diskAt, type ProcessId, show, type Trace, type TraceEvent } from '#harn
 import type { Step } from './steps.ts';
 import type { ElectionObligation, LessonRule } from './obligations.ts';
 import type { ObservedServer } from './observed-server.ts';
-import type { ElectionMessage } from './protocol.ts';
+import type { ElectionMessage, ElectionPost } from './protocol.ts';
 
 /** One call of a server's handler, with its effects. */
-export type ElectionStep = Step<ElectionMessage>;
+export interface ElectionStep extends Step<ElectionMessage> {
+  /** A message that has only arrived in this step. A later step has it as its `got`, with what came of it. */
+  readonly queued?: ElectionPost;
+  /** Whether the step may lack effects of its own, or have those of another, as when a server deals with a whole batch. */
+  isUnclear?: boolean;
+}
 
 /** What a monitor hands to its rules. */
 export interface ElectionRuleScope {

@@ -1,16 +1,16 @@
 // For model checking Raft. Its small systems only have the timer 'election', because heartbeats would use up the budget of
 // timeouts. But a right server may leave a flush or a message to a short timer, and would then never get anywhere.
 // So the first search does such work at once, and a second one, the system's `deferredWork`, lets it be interrupted.
-import type { Process, ProcessId } from '#harness';
-import { type ElectionMessage, MAX_DELAY_MS } from './protocol.ts';
+import { GRACE_MS, type Process, type ProcessId } from '#harness';
+import type { ElectionMessage } from './protocol.ts';
 
 type ServerClass = abstract new (...args: never[]) => Process<ElectionMessage>;
 
 /** Whether a timer is one to which a server has left some work, and not one of Raft's own two. */
 export const isDeferred = (timer: string, ms: number) =>
-  ms <= MAX_DELAY_MS && timer !== 'election' && timer !== 'heartbeat';
+  ms <= GRACE_MS && timer !== 'election' && timer !== 'heartbeat';
 
-/** Returns a subclass whose timers of at most `MAX_DELAY_MS` run out at the end of a step, as they may in any run. */
+/** Returns a subclass whose timers of at most `GRACE_MS` run out at the end of a step, as they may in any run. */
 export function withShortTimersAtOnce<Server extends new (...args: never[]) => Process<never>>(
   Base: Server,
 ): Server {

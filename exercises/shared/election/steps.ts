@@ -9,7 +9,7 @@ export type Posted<Message> = Extract<TraceEvent, { kind: 'send' | 'deliver' }> 
 
 /** One call of a handler, and what came of it. */
 export interface Step<Message> {
-  /** The event that called the handler: a start, a restart, a delivery or a timeout. */
+  /** The event that called the handler: a start, a restart, a delivery, a timeout, or a call by the test. */
   readonly trigger: TraceEvent;
   /** The trigger again, if it's a delivery. */
   readonly got: Posted<Message> | undefined;
@@ -39,4 +39,4 @@ export function stepsIn<Message>(
   };
 }
 
-const TRIGGERS: ReadonlySet<string> = new Set(['start', 'restart', 'deliver', 'timeout']);
+const TRIGGERS: ReadonlySet<string> = new Set(['start', 'restart', 'deliver', 'timeout', 'step']);

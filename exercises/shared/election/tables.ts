@@ -31,6 +31,11 @@ export function monitorsFor<Monitor extends ElectionMonitor>(
   return new Map(ids.map((id) => [id, election.refereeOf({ ...setting, id })]));
 }
 
+/** Lets time pass until the servers have done what they've left to short timers. */
+export function awaitDeferredWork(run: MonitoredRun): void {
+  for (const monitor of run.context.monitors.values()) monitor.awaitDeferredWork(run);
+}
+
 /** The part of a protocol's definition that all elections share. */
 export const ELECTION_DEFINITION = {
   sizes: [5],
@@ -40,9 +45,8 @@ export const ELECTION_DEFINITION = {
   // The monitors have the obligations.
   obligations: [],
   onSettle(run: MonitoredRun): void {
-    const monitors = [...run.context.monitors.values()];
-    for (const monitor of monitors) monitor.awaitLateMessages(run);
-    for (const monitor of monitors) monitor.catchUp(run.nowMs);
+    awaitDeferredWork(run);
+    for (const monitor of run.context.monitors.values()) monitor.catchUp(run.nowMs);
   },
   setUp({ trace }: MonitoredRun): void {
     // A row fires this timer long before it's due, which would look like a bug in the attempt.

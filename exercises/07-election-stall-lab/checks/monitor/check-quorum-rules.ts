@@ -17,10 +17,17 @@ const LONG_SILENCE_MS = 5_000;
 export class CheckQuorumRules extends ElectionRules {
   /** When each peer last answered the leader, in ms. The monitor keeps this up to date. */
   readonly #answerAt: ReadonlyMap<ProcessId, number>;
+  /** When the leader dealt with that answer. It may count a silence from either moment. */
+  readonly #handledAt: ReadonlyMap<ProcessId, number>;
 
-  constructor(scope: ElectionRuleScope, answerAt: ReadonlyMap<ProcessId, number>) {
+  constructor(
+    scope: ElectionRuleScope,
+    answerAt: ReadonlyMap<ProcessId, number>,
+    handledAt: ReadonlyMap<ProcessId, number>,
+  ) {
     super(scope);
     this.#answerAt = answerAt;
+    this.#handledAt = handledAt;
   }
 
   /** Whether the leader has gone without answers from a majority for long enough that it may step down. */
@@ -30,7 +37,10 @@ export class CheckQuorumRules extends ElectionRules {
 
   /** Judges a server that still leads at `nowMs`. `last` is the run's latest event. */
   checkMayLead(last: TraceEvent, nowMs: number): void {
-    if (this.server.isMajority(this.#answeringSince(nowMs - PATIENCE_MS).length)) return;
+    const heardAt = (id: ProcessId) =>
+      Math.max(this.#answerAt.get(id) ?? 0, this.#handledAt.get(id) ?? 0);
+    const heard = this.peers.filter((id) => heardAt(id) >= nowMs - PATIENCE_MS);
+    if (this.server.isMajority(heard.length)) return;
     // A majority takes `needed` peers besides the leader. `lastMs` is the latest time since which so many have answered.
     const needed = Math.floor((this.peers.length + 1) / 2);
     const lastMs = [...this.#answerAt.values()].toSorted((a, b) => b - a)[needed - 1] ?? 0;
@@ -79,7 +89,7 @@ export class CheckQuorumRules extends ElectionRules {
 
   /** Judges a leader that steps down within its term. `lackedMajorityAt` is when it last had a reason to, in ms. */
   checkStepDown(trigger: TraceEvent, lackedMajorityAt: number): void {
-    const { at } = trigger;
+    const at = this.server.handledAt(trigger);
     const wonAt = this.server.wins.at(-1)?.at ?? 0;
     // A leader may notice a silence only at its next check.
     if (lackedMajorityAt > Math.max(wonAt, at - PATIENCE_MS)) return;

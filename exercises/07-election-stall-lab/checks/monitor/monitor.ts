@@ -35,16 +35,18 @@ export class Monitor extends ElectionMonitor {
   readonly #preCandidate: PreCandidateRules;
   readonly #leader: LeaderRules;
   readonly #quorum: CheckQuorumRules;
+  /** Like `answerAt`, but with the time at which the server dealt with an answer, if it has queued that. */
+  readonly #answerHandledAt = new Map<ProcessId, number>();
 
   constructor(observed: MonitorSetting, settings: Settings) {
     super(observed, settings.electionTimeoutMs);
     const { peers, trace } = this;
     const scope = { server: this, peers, trace, report: this.breaks.bind(this) };
     this.#settings = settings;
-    this.#voter = new VoterRules(scope, settings, this.judges('expiring'), observed.judges);
+    this.#voter = new VoterRules(scope, settings, this.owes('expiring'), observed.judges);
     this.#preCandidate = new PreCandidateRules(scope);
     this.#leader = new LeaderRules(scope);
-    this.#quorum = new CheckQuorumRules(scope, this.answerAt);
+    this.#quorum = new CheckQuorumRules(scope, this.answerAt, this.#answerHandledAt);
   }
 
   /** Whether the server has a live leader, and why. */
@@ -59,7 +61,20 @@ export class Monitor extends ElectionMonitor {
 
   protected override judge(step: ElectionStep): void {
     super.judge(step);
-    if (this.role === 'pre-candidate' && step.got) this.#preCandidate.checkLacksMajority(step.got);
+    if (this.role === 'pre-candidate' && step.got && !step.isUnclear)
+      this.#preCandidate.checkLacksMajority(step.got);
+  }
+
+  /** The server may decide now or later, so both moments count in its favour. */
+  protected override queues(post: Post): void {
+    super.queues(post);
+    this.#voter.recordArrival(post);
+    this.#recordAnswer(post);
+  }
+
+  #recordAnswer(got: Post): void {
+    if (got.message.type === 'AppendEntriesReply' && got.message.term === this.term)
+      this.#answerHandledAt.set(got.from, this.handledAt(got));
   }
 
   /** The server restarts. The exercise's given code saves each term at once, and forgets its leader. */
@@ -90,6 +105,7 @@ export class Monitor extends ElectionMonitor {
   /** A message arrives that the server has to heed. */
   protected override hears(got: Post): void {
     super.hears(got);
+    this.#recordAnswer(got);
     if (got.message.type === 'PreVoteReply') this.#preCandidate.recordReply(got);
   }
 

@@ -43,8 +43,9 @@ export class PreCandidateRules extends ElectionRules {
     if (voteGranted) this.#unexpiredVoters.add(got.from);
     if (this.server.role !== 'pre-candidate') return;
     // A voter may have heard its leader again, so a no may take back its yes.
-    if (voteGranted) this.#round.yeses.add(got.from);
-    else this.#round.yeses.delete(got.from);
+    if (!voteGranted) this.#round.yeses.delete(got.from);
+    // A yes that was queued when this round began may have been counted for the round before.
+    else if (got.index > this.#round.index) this.#round.yeses.add(got.from);
   }
 
   /** For a request that no leader has ordered: it mustn't claim to be a transfer of leadership. */

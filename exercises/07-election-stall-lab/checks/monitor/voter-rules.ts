@@ -9,10 +9,18 @@ import type { Settings } from '../../election-stall-lab.ts';
 /** A sentence only mentions the shortest election timeout if it differs from this. */
 const USUAL_MIN_TIMEOUT_MS = 150;
 
+/** Whether a server has a live leader, and why. */
+interface LeaderView {
+  readonly is: 'alive' | 'gone' | 'either';
+  readonly why: string;
+}
+
 export class VoterRules extends ElectionRules {
   readonly #settings: Settings;
   readonly #judgesExpiry: boolean;
   readonly #judges: MonitorSetting['judges'];
+  /** What held when each queued message arrived. */
+  readonly #atArrival = new WeakMap<Post, LeaderView>();
 
   constructor(
     scope: ElectionRuleScope,
@@ -30,7 +38,7 @@ export class VoterRules extends ElectionRules {
    * Whether the server has a live leader, and why. In the last ms of the shortest timeout, either view is right. If the rule
    * 'expiring' isn't judged, that goes on until the longest one.
    */
-  leaderAt(nowMs: number): { readonly is: 'alive' | 'gone' | 'either'; readonly why: string } {
+  leaderAt(nowMs: number): LeaderView {
     if (this.server.role === 'leader') return { is: 'alive', why: 'it was the leader itself' };
     if (this.server.wins.at(-1)?.term === this.server.term)
       return { is: 'gone', why: 'it had stopped leading' };
@@ -40,7 +48,8 @@ export class VoterRules extends ElectionRules {
     const { min, max } = this.#settings.electionTimeoutMs;
     const ms = nowMs - heartbeat.at;
     const limit = min === USUAL_MIN_TIMEOUT_MS ? '' : ` (settings.electionTimeoutMs.min is ${min})`;
-    if (ms > (this.#judgesExpiry ? min : max))
+    // A server that has queued the heartbeat may count from when it dealt with that.
+    if (nowMs - this.server.handledAt(heartbeat) > (this.#judgesExpiry ? min : max))
       return { is: 'gone', why: `it hadn't heard its leader for ${ms} ms${limit}` };
     const zero = heartbeat.at === 0 ? '. That was at 0 ms, which is a time like any other' : '';
     return {
@@ -49,10 +58,22 @@ export class VoterRules extends ElectionRules {
     };
   }
 
+  recordArrival(queued: Post): void {
+    this.#atArrival.set(queued, this.leaderAt(queued.at));
+  }
+
+  /** Whether the server had a live leader when it decided on a request. That may be any time until it answered. */
+  #leaderFor(got: Post): LeaderView {
+    const last = this.leaderAt(this.server.handledAt(got));
+    const first = this.#atArrival.get(got) ?? last;
+    if (first.is !== last.is) return { ...last, is: 'either' };
+    return last.is === 'gone' ? first : last;
+  }
+
   /** Judges whether the server answers a RequestVote. Returns false if stickiness lets it ignore the request, and it did. */
   checkRequestVote(got: Post, reply: Post | undefined): boolean {
-    const { message, from, at } = got;
-    const leader = this.leaderAt(at);
+    const { message, from } = got;
+    const leader = this.#leaderFor(got);
     const isSticky = this.#settings.stickiness && !message.isTransfer;
     const request = `${from}'s request for a vote in term ${message.term}`;
     // Without a higher term, a no is as good as silence.
@@ -69,9 +90,9 @@ export class VoterRules extends ElectionRules {
 
   /** The server has to say yes to a PreVote exactly if it has no leader, and could vote for the sender in that term. */
   checkPreVote(got: Post, reply: Post | undefined): void {
-    const { from, at } = got;
+    const { from } = got;
     const { nextTerm = 0 } = got.message;
-    const leader = this.leaderAt(at);
+    const leader = this.#leaderFor(got);
     const asked = `when ${from} asked whether it would win term ${nextTerm}`;
     const reportAnswer = (what: string) => this.report('granting', what, reply ?? got);
     if (reply && reply.message.nextTerm !== nextTerm)
