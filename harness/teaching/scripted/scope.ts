@@ -24,7 +24,10 @@ export class Scope {
   judges(name: string): boolean {
     if (this.#names === undefined) return true;
     if (settings.onlyInvariant !== undefined) return name === settings.onlyInvariant;
-    return this.#names.includes(name) || settings.judges?.includes(name) === true;
+    return (
+      this.#names.includes(name) ||
+      (settings.judges ?? []).some((rule) => nameOfRule(rule) === name)
+    );
   }
 
   /** Call this in place of a failure, if the run breaks a rule that it doesn't judge. */
