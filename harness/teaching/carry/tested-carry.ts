@@ -97,4 +97,4 @@ function describe(failure: CarriedOutcome): string {
 }
 
 const WHAT_STAYS_BEHIND =
-  "Only your start() and steps 1 and 3 to 7 are carried. The file of 11 has its own persist(), heartbeats and fields, and its own becomeLeader(), which cancels the timer 'election'.";
+  "Only your start() and steps 1 to 5 and 8 are carried. The file of 11 has its own persist(), heartbeats and fields, and its own becomeLeader(), which cancels the timer 'election'.";
