@@ -29,9 +29,12 @@ export default alsoRight(
 
   override start(): void {
     for (const line of (this.disk.read<string>('log') ?? '').split('\\n')) {
-      if (!line.endsWith('}')) continue;
-      const { key, ...cell } = JSON.parse(line) as Store;
-      this.keep(key, cell);
+      try {
+        const { key, ...cell } = JSON.parse(line) as Store;
+        this.keep(key, cell);
+      } catch {
+        // This line is empty, or a crash has torn it.
+      }
     }
   }
 
