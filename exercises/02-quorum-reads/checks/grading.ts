@@ -16,7 +16,7 @@ gradedBy({
     explains: ['asks first', 'reaches', 'spread', 'one version', 'asks', 'write ends'],
   },
   'time-out-is-pending': { invariants: ['pending'], explains: ['versions'] },
-  'read-repair': { explains: ['passes on'] },
+  'read-repair': { explains: ['passes on', 'read ends'] },
   'survives-crashes': { explains: ['survives'] },
 
   'one-version-each': {
