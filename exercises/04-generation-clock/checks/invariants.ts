@@ -7,7 +7,6 @@ import { type Fact, needsHistory, type Rule } from '#harness';
 import type { Message } from '../generation-clock.ts';
 import {
   answersTo,
-  findTimely,
   type GenerationHistory,
   isMajority,
   ofOwner,
@@ -16,6 +15,7 @@ import {
   runsWhileHeld,
   type State,
   thisCampaign,
+  wasInTime,
 } from './state.ts';
 import { wrongLeader, yesInWords } from './wording.ts';
 
@@ -27,7 +27,7 @@ export const ofReplicas = {
     const { type, by } = fact;
     if (type !== 'promise' && type !== 'accepted') return;
     const higher = state.yeses.find((each) => each.generation > fact.generation && each.by === by);
-    if (!higher || findTimely(fact, state)) return;
+    if (!higher || wasInTime(fact, state)) return;
     return [`${by} ${yesInWords(fact)}, although it had ${yesInWords(higher)}.`, higher];
   },
 
@@ -44,7 +44,7 @@ export const ofReplicas = {
       const twice = `twice: to ${other.peer} and to ${peer}`;
       return [`${by} promised generation ${generation} ${twice}. Now both could lead it.`, other];
     }
-    if (findTimely(fact, history.state)) return;
+    if (wasInTime(fact, history.state)) return;
     // It may have saved this promise earlier, and crashed before it could answer.
     const [first] = history.all('got prepare', { by, peer, generation });
     if (first && first.index < other.index && answersTo(first, history).length === 0) return;

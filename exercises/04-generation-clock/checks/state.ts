@@ -15,25 +15,34 @@ export interface Claim extends Pick<Yes, 'by' | 'generation' | 'at' | 'index'> {
 
 export type Request = Fact<Message, 'got prepare' | 'got accept'>;
 
+interface OpenRequest extends Pick<Request, 'type' | 'by' | 'peer' | 'generation'> {
+  /** When it arrived, its replica had sent no yes that forbids another one to this request. */
+  readonly wasInTime: boolean;
+}
+
 export interface State {
   readonly yeses: readonly Yes[];
-  /** The requests that a replica could grant when they arrived, and hasn't answered yet. */
-  readonly timely: readonly Pick<Request, 'type' | 'by' | 'peer' | 'generation'>[];
+  readonly unanswered: readonly OpenRequest[];
   /** A campaign is over when its coordinator crashes. */
   readonly campaigns: readonly Claim[];
   /** A leadership is over when its coordinator crashes, or runs again. */
   readonly leaders: readonly Claim[];
 }
 
-export const initial = (): State => ({ yeses: [], timely: [], campaigns: [], leaders: [] });
+export const initial = (): State => ({ yeses: [], unanswered: [], campaigns: [], leaders: [] });
 
 /** The state after a fact. A repeated message or note changes nothing. */
 export function next(state: State, fact: Fact<Message>): State {
   const { yeses, campaigns, leaders } = state;
   const { type, by, peer } = fact;
   if (type === 'crash') {
-    const timely = state.timely.filter((each) => each.by !== by);
-    return { yeses, timely, campaigns: withEnded(campaigns, by), leaders: withEnded(leaders, by) };
+    const unanswered = state.unanswered.filter((each) => each.by !== by);
+    return {
+      yeses,
+      unanswered,
+      campaigns: withEnded(campaigns, by),
+      leaders: withEnded(leaders, by),
+    };
   }
   if (type === 'got prepare' || type === 'got accept') return withRequest(state, fact);
   if (type === 'call' && fact.label === 'runs')
@@ -44,38 +53,43 @@ export function next(state: State, fact: Fact<Message>): State {
     return typeof leads === 'number' ? withClaim(state, 'leaders', fact, leads) : state;
   }
   if (type !== 'promise' && type !== 'accepted' && type !== 'reject') return state;
-  const answered = findTimely(fact, state);
-  const timely = answered ? state.timely.filter((each) => each !== answered) : state.timely;
+  const answered = findOpenRequest(fact, state);
+  const unanswered = answered
+    ? state.unanswered.filter((each) => each !== answered)
+    : state.unanswered;
   const isNew =
     type !== 'reject' &&
     !ofOwner(yeses, fact).some((each) => each.type === type && each.peer === peer);
   return isNew || answered
-    ? { ...state, timely, yeses: isNew ? insert(yeses, fact) : yeses }
+    ? { ...state, unanswered, yeses: isNew ? insert(yeses, fact) : yeses }
     : state;
 }
 
-function withRequest(state: State, { type, by, peer, generation }: Request): State {
-  const isLate = state.yeses.some(
-    (yes) => yes.by === by && !isNewest({ type, generation }, yes.generation),
-  );
-  return isLate
-    ? state
-    : { ...state, timely: insert(state.timely, { type, by, peer, generation }) };
+function withRequest(state: State, request: Request): State {
+  const { type, by, peer, generation } = request;
+  const isInTime = state.yeses.every((yes) => yes.by !== by || isNewest(request, yes.generation));
+  return {
+    ...state,
+    unanswered: insert(state.unanswered, { type, by, peer, generation, wasInTime: isInTime }),
+  };
 }
 
 /** Whether a replica has to say yes to a request, if `top` is the highest generation that it got before. */
-export const isNewest = ({ type, generation }: Pick<Request, 'type' | 'generation'>, top: number) =>
+export const isNewest = ({ type, generation }: Request, top: number) =>
   type === 'got accept' ? generation >= top : generation > top;
 
-/** The `timely` request that a replica answers. It may have decided on that answer before others which left earlier. */
-export const findTimely = (
-  answer: Fact<Message, 'promise' | 'accepted' | 'reject'>,
-  state: State,
-) =>
-  ofOwner(state.timely, answer).find(
-    ({ type, peer }) =>
-      peer === answer.peer && answer.type !== (type === 'got accept' ? 'promise' : 'accepted'),
+/** The request that an answer is for. Of several copies, a yes is for the first, and a reject for the last. */
+function findOpenRequest(answer: Fact<Message, 'promise' | 'accepted' | 'reject'>, state: State) {
+  const copies = ofOwner(state.unanswered, answer).filter(({ peer }) => peer === answer.peer);
+  if (answer.type === 'reject') return copies.at(-1);
+  return copies.find(
+    ({ type }) => type === (answer.type === 'promise' ? 'got prepare' : 'got accept'),
   );
+}
+
+/** Whether a replica may have decided on this yes before the higher ones that it has sent, and then held it back. */
+export const wasInTime = (yes: Yes, state: State) =>
+  findOpenRequest(yes, state)?.wasInTime === true;
 
 /** Adds a campaign or a leadership, unless it's going on already. */
 function withClaim(

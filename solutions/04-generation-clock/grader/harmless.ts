@@ -6,4 +6,9 @@ export default [
     because:
       'This coordinator counts promises and leads whatever its field `state` says. That field only ends its repeated requests, which nobody needs.',
   },
+  {
+    design: 'outbox',
+    mistakes: ['replies, then persists the promise'],
+    because: 'The promise only leaves the outbox after the step that has flushed it.',
+  },
 ];
