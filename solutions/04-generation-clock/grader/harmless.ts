@@ -11,4 +11,9 @@ export default [
     mistakes: ['replies, then persists the promise'],
     because: 'The promise only leaves the outbox after the step that has flushed it.',
   },
+  {
+    design: 'gives each answer a timer of its own',
+    mistakes: ['replies, then persists the promise'],
+    because: 'The timer only sends the promise after the step that has flushed it.',
+  },
 ];
