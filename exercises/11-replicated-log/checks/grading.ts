@@ -10,8 +10,10 @@ const RULES_FOR_CLIENTS = ['namesTheLeader', 'redirectsClients'];
 // `staysDone` is the id of the test file's `appliedEntriesStay`. The names that the test file doesn't have are those of
 // further-invariants.ts and obligations.ts, and replication.ts reports `sendsOnlyNews`.
 gradedBy({
+  'takes-writes': { explains: ['onlyLeadersSendEntries'] },
   'one-log': {
     explains: [
+      'logMatching',
       'sendsFromItsLog',
       'confirmsOnlySaved',
       'answersItsLeader',
@@ -20,10 +22,10 @@ gradedBy({
     ],
   },
   repair: { explains: ['logMatching', 'confirmsOnlySaved', 'confirmsWhatFits', 'sendsOnlyNews'] },
-  'late-messages': { explains: ['refusesOldTerms', 'removesOnlyConflicts'] },
+  'late-messages': { explains: ['refusesOldTerms', 'removesOnlyConflicts', 'sendsOnlyNews'] },
   'commit-index': { explains: ['announcesOnlyMajorities'] },
   committed: {
-    explains: ['commitNeedsMajority', 'stateMachineSafety'],
+    explains: ['commitNeedsMajority', 'stateMachineSafety', 'appliesInOrder'],
     judges: ['followerApplies', 'leaderCommits'],
   },
   'figure-8': {
@@ -40,7 +42,13 @@ gradedBy({
 
   'log-matching': { invariants: ['logMatching'], covers },
   'nothing-lost': {
-    invariants: ['staysDone', 'commitNeedsMajority', 'leaderCompleteness'],
+    invariants: [
+      'staysDone',
+      'commitNeedsMajority',
+      'leaderCompleteness',
+      'confirmsOnlySaved',
+      'removesOnlyConflicts',
+    ],
     restsOn: ['figure-8', 'survives-crash', 'log-matching'],
     covers,
   },

@@ -29,11 +29,15 @@ export const asksSoonAtFirst = (protocol: ReadProtocol) =>
     (it) => it.type !== 'Read',
   );
 
-/** All that's sent from a read on, until the end of the row `next`. */
+/**
+ * All that's sent from a read on, until the end of the row `next`. Code that never answers would keep every rule, so it
+ * fails here, whichever rules judge its guarantee.
+ */
 function messagesForOneRead(
-  protocol: ReadProtocol,
-  next = row('bob gets a value', ['s2']),
+  ofGuarantee: ReadProtocol,
+  next = row('bob gets a value', ['s2', 's3']),
 ): readonly AnyMessage[] {
+  const protocol = ofGuarantee.judgedBy('servesReads');
   const run = protocol.start(clusterOf(THREE, ['bob'], 1), []);
   for (const text of ['s1 leads', 's1 replicates']) protocol.playRow(run, row(text, ['s2', 's3']));
   const { length } = run.trace.all('send');

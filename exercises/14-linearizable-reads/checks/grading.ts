@@ -31,5 +31,6 @@ gradedBy({
     restsOn: ['old-leader', 'late-answers', 'new-enough'],
     covers,
   },
+  'reads-go-on': { explains: ['servesReads'] },
   'every-order': { explains: noStaleReads, covers: ['a read got a value'] },
 });

@@ -229,7 +229,7 @@ export default mistakes({
   "commits an old term's entry by counting": {
     edit: [' || !isMine', ''],
     breaks: 'figure-8',
-    keeps: ['committed'],
+    keeps: ['committed', 'survives-crash', 'honest-answers', 'all-agree'],
     classic: true,
     bet: 'A majority has an entry from an earlier term. Let the leader commit it at once. Which guarantee breaks?',
     lesson:
@@ -356,7 +356,7 @@ export default mistakes({
       'request.term !== this.currentTerm || !fits',
       '(request.term !== this.currentTerm && entries.length > 0) || !fits',
     ],
-    breaks: 'figure-8',
+    breaks: 'late-messages',
     lesson:
       'A heartbeat without entries changes nothing, but your yes counts. If its sender leads again by now, it takes that for an answer to what it has sent since.',
   },
@@ -389,7 +389,7 @@ export default mistakes({
       'const matchIndex = prevLogIndex + entries.length;',
       'const matchIndex = prevLogIndex + (first < 0 ? 0 : entries.length);',
     ],
-    breaks: 'committed',
+    breaks: 'repair',
     lesson:
       'The first yes may have got lost. So the leader asks again, and wants to know what you have, not what you have just added.',
   },
@@ -518,6 +518,7 @@ export default mistakes({
       "    this.send(from, { type: 'WriteReply', id, outcome: 'done', leaderId: this.id });",
     ],
     breaks: 'honest-answers',
+    keeps: ['figure-8', 'survives-crash', 'all-agree', 'famous-failures'],
     lesson: 'At this moment, the entry is on one machine. It may still be lost.',
   },
   'mixes up the numbers of two clients': {

@@ -75,6 +75,7 @@ export default mistakes({
   'waits for all servers': {
     edit: [majority, 'read.confirmedBy.size === this.everyone.length'],
     breaks: 'gets-a-value',
+    keeps: ['old-leader', 'late-answers', 'new-enough', 'no-disk', 'linearizable'],
     lesson:
       'A majority shares a server with every majority that can elect a leader. Waiting for more only stops the reads when one is down.',
   },
@@ -971,7 +972,7 @@ ${asks}`,
   'does not wait until it has applied': {
     edit: [isApplied, ' && this.commitIndex >= read.index'],
     breaks: 'new-enough',
-    keeps: earlier,
+    keeps: [...earlier, 'no-disk', 'reads-go-on'],
     lesson: "A write is done when it's committed, but it's only in `value` when it's applied.",
   },
   "trusts a new leader's commit index": {
