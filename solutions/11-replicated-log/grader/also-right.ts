@@ -5,6 +5,7 @@ import {
   everyServerQueuesWrites,
   followerHoldsEarlyRequests,
   followerQueuesRequests,
+  followerSavesLater,
   leaderQueuesWrites,
 } from './queues.ts';
 
@@ -372,4 +373,5 @@ export default alsoRight(
     'queues each AppendEntries': followerQueuesRequests,
   },
   { 'holds a request that has overtaken another, as braft does': followerHoldsEarlyRequests },
+  { 'saves what it takes a moment later, even if it leads by then': followerSavesLater },
 );

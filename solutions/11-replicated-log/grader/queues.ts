@@ -134,3 +134,27 @@ export const appliesAfter = (ms: number) =>
     ],
     ...withTimer('applyNow', '  isApplyDue = false;'),
   ] as const;
+
+/** A follower changes its log in memory, and saves and confirms it a moment later. It may have been elected by then. */
+export const followerSavesLater = [
+  [
+    '...entries.slice(first)];\n      this.saveLog();',
+    `...entries.slice(first)];
+      if (this.unsaved.length === 0) this.setTimer('saveAndConfirm', 4);`,
+  ],
+  [
+    '    this.reply(from, true, matchIndex);',
+    `    if (first < 0 && this.unsaved.length === 0) this.reply(from, true, matchIndex);
+    else this.unsaved.push({ from, term: request.term, matchIndex });`,
+  ],
+  ...withTimer(
+    'saveAndConfirm',
+    `  unsaved: { from: ProcessId; term: number; matchIndex: number }[] = [];
+
+  saveAndConfirm(): void {
+    this.saveLog();
+    for (const { from, term, matchIndex } of this.unsaved.splice(0))
+      if (term === this.currentTerm) this.reply(from, true, matchIndex);
+  }`,
+  ),
+] as const;
