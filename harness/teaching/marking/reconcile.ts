@@ -30,7 +30,7 @@ export function reconcileOutcomes(
   // Several guarantees may be about one rule, each in other situations. If one of them is red, a run that has left the rule
   // out has nothing to add.
   const isShown = (rule?: string) =>
-    rule !== undefined && outcomes.some(({ brokeRule }) => brokeRule === rule);
+    rule !== undefined && outcomes.some(({ broke, brokeRule }) => (broke ?? brokeRule) === rule);
 
   const afterInvariants = outcomes.map((outcome) => {
     const { invariants = [] } = outcome;
