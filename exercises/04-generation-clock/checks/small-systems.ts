@@ -1,5 +1,5 @@
 // Model checking: every order of events, in systems that are small enough for that.
-import { covered, numbered } from '#harness';
+import { covered, GRACE_MS, numbered, simulate } from '#harness';
 import type { Exploration, Happened, Process, Protocol, Trace } from '#harness';
 import { deferredWork } from '../../shared/deferred-work.ts';
 import type { Message } from '../generation-clock.ts';
@@ -32,6 +32,8 @@ function systemOf(judge: Judge, size: number, budgets: Partial<System>): System 
     if (trace) judge.check(trace, members, judge.modelChecked);
     return monitor(state, event, trace);
   };
+  // Only an answer that's held back needs the arrival of its request, and watching arrivals makes more states.
+  const arrivals = hasReplicaTimer() ? (['deliver'] as const) : [];
   return {
     ...cluster(size, ['east', 'west']),
     // The search stops after `firstStates` states, but not before it has tried all runs of `deepEnough` steps.
@@ -39,6 +41,13 @@ function systemOf(judge: Judge, size: number, budgets: Partial<System>): System 
     deferredWork,
     ...budgets,
     // `numbered` shows the model checker a number in place of each state.
-    watch: { kinds: ['note', 'send', 'deliver', 'crash'], ...numbered(initial(), next) },
+    watch: { kinds: ['note', 'send', 'crash', ...arrivals], ...numbered(initial(), next) },
   };
+}
+
+/** Whether a replica sets a timer in a trial run, in which east campaigns and hands out a value. */
+function hasReplicaTimer(): boolean {
+  const world = simulate({ ...cluster(1, ['east']), latencyMs: 0 });
+  for (const { label, act } of [runs, writes]) world.call('east', label, act).runFor(3 * GRACE_MS);
+  return world.trace.all('timer-set').some(({ process }) => process === 'r1');
 }
