@@ -15,14 +15,14 @@ import { reviewJudged } from './review.ts';
 
 test('a step is only blamed for what no other one could explain', async () => {
   const raft = findExercise('06');
-  // Steps 1 and 7 have a bug each. Step 9 is right, in other words than the solution's.
+  // Steps 1 and 5 have a bug each. Step 7 is right, in other words than the solution's.
   const code = solutionOf(raft)
-    .replace('(max - min)', 'max')
+    .replace("this.setTimer('election'", "this.setTimer('elect'")
     .replace(' || term !== this.currentTerm', '')
     .replace('if (term === this.currentTerm) {', 'if (term >= this.currentTerm) {');
   const sentence = knownFailures(raft)['counts the votes of old terms'];
   const judged = await reviewJudged(raft, code, [
-    { id: 'election-timer', verdict: 'violated', story: '' },
+    { id: 'campaign', verdict: 'violated', story: '' },
     { id: 'stale-grant', verdict: 'violated', story: `stale-grant\n\n${sentence}` },
   ]);
   const result = { exercise: raft, troubles: [] } as unknown as ExerciseResult;
@@ -32,9 +32,9 @@ test('a step is only blamed for what no other one could explain', async () => {
     { name: 'theirs', columns: 100, all: false },
   );
   expect(text).toMatch(/✗ Step 1, .*: look here first/);
+  expect(text).toMatch(/\? Step 5, .*: may have the bug/);
+  expect(text).toContain('✓ Steps 2, 3, 4, 6, 8 and 9 can stay');
   expect(text).toMatch(/\? Step 7, .*: may have the bug/);
-  expect(text).toContain('✓ Steps 2, 3, 4, 5, 6 and 8 can stay');
-  expect(text).toMatch(/\? Step 9, .*: may have the bug/);
 });
 
 test('a known mistake is only named if the step has its code', async () => {
