@@ -4,6 +4,7 @@ import {
   type ClientEvent,
   type ClientOperation,
   endingIn,
+  GRACE_MS,
   type Happened,
   linearizable,
   list,
@@ -179,7 +180,11 @@ function writeBackInWords(
       return isIts && (message as { readonly type?: string }).type === type;
     });
   const { cause = 0 } = trace.at(respondedAt ?? 0);
-  if (trace.at(cause).kind === 'timeout') return [`${client} responded when a timer ran out.`];
+  // A short timer may only be the one of an inbox.
+  const timer =
+    trace.at(cause).kind === 'timeout' ? trace.at(trace.at(cause).cause ?? 0) : undefined;
+  if (timer?.kind === 'timer-set' && timer.ms > GRACE_MS)
+    return [`${client} responded when a timer ran out.`];
   if (during('send', 'store').length === 0) return [];
   const { length } = during('deliver', 'stored');
   return [

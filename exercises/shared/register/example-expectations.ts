@@ -17,6 +17,7 @@ import { isStore, type RegisterMessage, SOON_MS, TRY_ALL_HINT } from './exercise
 
 /** Each replica whose cell names a value has replied with that value. */
 export function expectReplies(run: ExampleRun, { who, answers }: PlayedRow): void {
+  run.settle();
   const sent = duringLastOperation(run, who, 'send');
   for (const [from, cell] of answers) {
     const reply = sent.find(
@@ -32,6 +33,7 @@ export function expectReplies(run: ExampleRun, { who, answers }: PlayedRow): voi
 
 /** A client that has heard from a quorum has responded, with the `expected` value if there is one. */
 export function expectResponse(run: ExampleRun, client: ProcessId, expected?: unknown): void {
+  run.settle();
   const last = lastOf(run.trace, client)!;
   if (last.end?.how !== 'responded') {
     endIfOutOfTime(run, client);
