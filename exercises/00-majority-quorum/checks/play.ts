@@ -12,7 +12,7 @@ import {
 } from '#harness';
 import { type Answer, answerTimeoutMs } from '../majority-quorum.ts';
 import { askingCall, cluster, Replica } from './cluster.ts';
-import { outcomesOf } from './state.ts';
+import { outcomesOf, stepsOf } from './state.ts';
 
 export { rivals } from './rivals.ts';
 
@@ -30,13 +30,14 @@ const ASKED_MS = 20;
 export const inWords = ({ waitMs, replica, answer }: TimedAnswer) =>
   `${replica} answers ${answer} at ${ASKED_MS + waitMs} ms`;
 
-const endsAs = (outcome: string) => (trace: Trace) =>
-  outcomesOf(trace, 'anna')[0]?.text === outcome;
-
 /** Coverage: each situation, with the percentage of runs that must have it. */
 const situations: Situations<Trace> = {
-  'a request was reached': [15, endsAs('reached')],
-  'a request failed': [15, endsAs('failed')],
+  'a request was reached': [15, (trace) => outcomesOf(trace, 'anna')[0]?.text === 'reached'],
+  // This goes by the answers, since a collector that fails too late may still have exactly one outcome.
+  'a request failed': [
+    15,
+    (trace) => stepsOf(trace, 'anna').some(({ n, no, isTimeUp }) => no >= n / 2 && !isTimeUp),
+  ],
   'a request timed out': [
     30,
     (trace) => (outcomesOf(trace, 'anna')[0]?.at ?? 0) >= answerTimeoutMs,
