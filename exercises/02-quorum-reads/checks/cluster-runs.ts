@@ -91,7 +91,7 @@ const SITUATIONS = {
     ],
     'a write was given up': [
       6,
-      ({ all }) => all.some((one) => isWrite(one) && one.end?.how === 'pending'),
+      ({ all }) => all.some((one) => isWrite(one) && one.end !== undefined && !isDone(one)),
     ],
   },
   fresh: {

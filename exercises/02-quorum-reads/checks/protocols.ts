@@ -11,6 +11,7 @@ import { type Message, type Operation, operationTimeoutMs } from '../quorum-read
 import { beginRequest, cluster, messages, OVERTIME_MS, REPLICAS } from './cluster.ts';
 import { type ClientInvariants, monitorWith, withVersionRulesApart } from './observations.ts';
 import {
+  isRecovered,
   OBSERVED,
   type ReplicaInvariant,
   replicaRulesOf,
@@ -44,7 +45,7 @@ export function protocolsWith(ofReplicas: ReplicaInvariant, ofClients: ClientInv
   const inTables = withVersionRulesApart(clients);
   const definition = {
     ...unjudged,
-    invariants: replicaRulesOf(ofReplicas),
+    invariants: replicaRulesOf(ofReplicas, isRecovered),
     monitor: (trace: Trace) => inTables.following(trace),
   };
   const schedule = registerExamples(definition, VARIANTS);

@@ -1,7 +1,7 @@
 // What the test file's invariant of a replica gets to see, and how it becomes the rule of a `Protocol`.
 // In a fact, `by` is the process that acts. 'fetched' is a message that it sent, and 'got store' one that it received.
 import { type Fact, type History, type Rule, show } from '#harness';
-import { type Versioned, withVersion } from '../../../shared/versions.ts';
+import { isSame, type Versioned, withVersion } from '../../../shared/versions.ts';
 import type { Message } from '../../quorum-reads.ts';
 
 /** The values of one key that a replica has dealt with, oldest first. No crash wipes this. */
@@ -27,19 +27,35 @@ export type ReplicaInvariant = (
 export const OBSERVED = ['send', 'deliver', 'append', 'forgot', 'crash'] as const;
 
 /**
- * The rules that judge each `fetched` by this invariant. A replica that has crashed is judged under another name,
- * because a different guarantee is about its disk.
+ * The rules that judge each `fetched` by this invariant. A reply that `isAboutCrash` is judged under another name,
+ * because a different guarantee is about the disk.
  */
-export function replicaRulesOf(invariant: ReplicaInvariant) {
-  return { keeps: ruleOf(invariant, false), survives: ruleOf(invariant, true) };
+export function replicaRulesOf(
+  invariant: ReplicaInvariant,
+  isAboutCrash: ReplyFilter = isAfterCrash,
+) {
+  return {
+    keeps: ruleOf(invariant, (reply, history) => !isAboutCrash(reply, history)),
+    survives: ruleOf(invariant, isAboutCrash),
+  };
 }
 
-function ruleOf(invariant: ReplicaInvariant, isAfterCrash: boolean): Rule<Message> {
+type ReplyFilter = (reply: Reply, history: History<Message>) => boolean;
+
+const isAfterCrash: ReplyFilter = ({ by }, history) => history.last('crash', { by }) !== undefined;
+
+/** Whether a reply has what its replica found after a crash, and not what a late `store` has brought since. */
+export const isRecovered: ReplyFilter = ({ by, key, version }, history) => {
+  const crash = history.last('crash', { by });
+  if (crash === undefined) return false;
+  const stores = history.since(crash).all('got store', { by, key });
+  return !stores.some((store) => isSame(store.version, version));
+};
+
+function ruleOf(invariant: ReplicaInvariant, isJudged: ReplyFilter): Rule<Message> {
   return (reply, history) => {
-    if (reply.type !== 'fetched') return undefined;
+    if (reply.type !== 'fetched' || !isJudged(reply, history)) return undefined;
     const { by, key } = reply;
-    const hasCrashed = history.last('crash', { by }) !== undefined;
-    if (hasCrashed !== isAfterCrash) return undefined;
     const received = history.all('got store', { key, by });
     const result = invariant(reply, { received, confirmed: confirmedBefore(reply, history) });
     if (result === true) return undefined;
