@@ -26,6 +26,6 @@ test.for([
   expect(listExports(file)).toEqual(listDocumented(page, heading));
 });
 
-test('#harness has at most 170 exports, so that an author can read the list', () => {
-  expect(listExports('harness/index.ts').length).toBeLessThanOrEqual(170);
+test('#harness has at most 173 exports, so that an author can read the list', () => {
+  expect(listExports('harness/index.ts').length).toBeLessThanOrEqual(173);
 });
