@@ -4,7 +4,15 @@
 import { GRACE_MS, type ProcessId, type Trace, type TraceEvent } from '#harness';
 import { stepsIn } from './steps.ts';
 import { isWin, serverActionsIn } from './actions.ts';
-import { type ElectionPost as Post, grantsVote, isElectionTimer, senderTerm } from './protocol.ts';
+import { type EarlyWork, findEarlyWork } from './early-work.ts';
+import {
+  type ElectionPost as Post,
+  grantsVote,
+  isElectionTimer,
+  isReply,
+  isRequestForVote,
+  senderTerm,
+} from './protocol.ts';
 import type { ElectionStep } from './rules.ts';
 
 /** The steps of one server, each with what it has left to a short timer, in the order in which they were decided. */
@@ -17,8 +25,12 @@ export class DeferredSteps {
   #open: ElectionStep[] = [];
   /** When each running short timer is due. */
   readonly #shortTimers = new Map<string, number>();
-  /** By the index of a delivery that may have been queued: the timeout by which the server had dealt with it, or the crash that came first. */
+  /** By the index of a delivery that may have been queued: the timeout or call by which the server had dealt with it, or the crash that came first. */
   readonly #handledIn = new Map<number, TraceEvent>();
+  /** The timeouts and calls at which the server emptied its queue before it did anything else. */
+  readonly #afterQueue = new Set<TraceEvent>();
+  /** The highest term in which the server has sent anything. */
+  #shownTerm = 0;
 
   constructor(trace: Trace, id: ProcessId, peers: readonly ProcessId[]) {
     this.#peers = peers;
@@ -60,8 +72,12 @@ export class DeferredSteps {
       const isLate = trigger.kind === 'timeout' && this.#shortTimers.delete(trigger.timer);
       if (this.#open.length > 0)
         this.#open = this.#open.filter((each) => trigger.at <= each.trigger.at + GRACE_MS);
+      const early = isLate ? undefined : this.#earlyWorkIn(step);
+      for (const { message } of step.sent)
+        this.#shownTerm = Math.max(this.#shownTerm, senderTerm(message));
       this.#followTimers(step);
       if (isLate) this.#handBack(step);
+      if (early) this.#handBackEarly(step, early);
       const crash = step.did.find(({ kind }) => kind === 'crash');
       if (crash) {
         // The crash has taken the work that was left, as if it had come in the middle of those steps.
@@ -70,7 +86,8 @@ export class DeferredSteps {
         for (const each of this.#open.splice(0)) each.did.push(crash);
         this.#shortTimers.clear();
       }
-      if (isLate) this.#open = this.#open.filter((each) => this.#isOpen(each));
+      if (isLate || early) this.#open = this.#open.filter((each) => this.#isOpen(each));
+      if (early && !crash && isObsoleteTimeout(step, early)) continue;
       this.#steps.push(step);
       if (!isLate && this.#shortTimers.size > 0 && this.#isOpen(step)) this.#open.push(step);
     }
@@ -92,6 +109,36 @@ export class DeferredSteps {
     if (sent.length === 0) return true;
     const isNews = isElectionTimer(trigger) || did.some(isWin) || sent.some(isRequestForVote);
     return isNews && this.#peers.some((id) => !sent.some(({ to }) => to === id));
+  }
+
+  /** What a long timer's step or a call has done for the open steps, without waiting for their short timer. */
+  #earlyWorkIn(step: ElectionStep): EarlyWork | undefined {
+    if (step.got || this.#open.length === 0 || this.#shortTimers.size === 0) return undefined;
+    return findEarlyWork(step, {
+      open: this.#open,
+      queued: this.#open.filter(mayBeQueued).map(({ got }) => got!),
+      shownTerm: this.#shownTerm,
+      cancel: step.did.find(
+        (each) => each.kind === 'timer-cancel' && this.#shortTimers.has(each.timer),
+      ),
+      defers: step.did.some((each) => each.kind === 'timer-set' && isShort(each)),
+    });
+  }
+
+  /** Treats a step's early work as if a short timer had done it. What belongs to no open step stays where it is. */
+  #handBackEarly(step: ElectionStep, work: EarlyWork): void {
+    const rest = { ...step, sent: [...work.sent], did: [...work.did] };
+    this.#handBack(rest);
+    for (const post of work.sent)
+      if (!rest.sent.includes(post)) step.sent.splice(step.sent.indexOf(post), 1);
+    for (const event of work.did)
+      if (!rest.did.includes(event)) step.did.splice(step.did.indexOf(event), 1);
+    // A winner can't cancel a timer that has just run out, so only this event shows that its wait is over.
+    const winner = this.#open.find(({ did }) =>
+      did.some((each) => isWin(each) && work.did.includes(each)),
+    );
+    if (isElectionTimer(step.trigger)) winner?.did.unshift(step.trigger);
+    if (work.comesFirst) this.#afterQueue.add(step.trigger);
   }
 
   /** Moves what a short timer's step has done to the open steps that it belongs to. */
@@ -191,6 +238,7 @@ export class DeferredSteps {
     // Messages of one kind share a queue.
     if (other.got?.message.type === step.got?.message.type) return true;
     const { index } = this.handledIn(step.trigger);
+    if (other.trigger.index === index) return this.#afterQueue.has(other.trigger);
     return other.got ? this.handledIn(other.got).index >= index : other.trigger.index > index;
   }
 }
@@ -200,10 +248,17 @@ function isShort({ timer, ms }: { readonly timer: string; readonly ms: number })
   return timer === 'heartbeat' ? ms < GRACE_MS : ms <= GRACE_MS && timer !== 'election';
 }
 
+const isDecision = (event: TraceEvent) => isElectionTimer(event) || isWin(event);
+
 /** Whether a delivery hasn't led to any decision that shows. */
 function mayBeQueued({ got, sent, did }: ElectionStep): boolean {
-  const isDecision = (event: TraceEvent) => isElectionTimer(event) || isWin(event);
   return got !== undefined && sent.length === 0 && !did.some(isDecision);
+}
+
+/** Whether a wait ran out, but a message that had arrived in time has restarted or ended it. The server then has nothing to do. */
+function isObsoleteTimeout({ trigger, sent, did }: ElectionStep, work: EarlyWork): boolean {
+  const isIdle = sent.length === 0 && !did.some(isDecision);
+  return isElectionTimer(trigger) && isIdle && work.did.some(isDecision);
 }
 
 /** The queued answer with which a candidate has won: the last yes of that term that came in time, or else the last answer. */
@@ -222,9 +277,6 @@ function isReasonToCampaign({ got }: ElectionStep): boolean {
   const { type, voteGranted } = got?.message ?? {};
   return type === 'TimeoutNow' || (type === 'PreVoteReply' && voteGranted === true);
 }
-
-const isReply = ({ message }: Post) => message.type.endsWith('Reply');
-const isRequestForVote = ({ message }: Post) => message.type === 'RequestVote';
 
 function sendsBefore({ sent: [one] }: ElectionStep, { sent: [other] }: ElectionStep): boolean {
   return one !== undefined && other !== undefined && one.index < other.index;

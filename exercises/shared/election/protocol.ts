@@ -25,6 +25,9 @@ export function grantsVote({ message }: { readonly message: unknown }): boolean 
   return type === 'RequestVoteReply' && voteGranted === true;
 }
 
+export const isReply = ({ message }: ElectionPost) => message.type.endsWith('Reply');
+export const isRequestForVote = ({ message }: ElectionPost) => message.type === 'RequestVote';
+
 export function isElectionTimer(event: object): boolean {
   return 'timer' in event && event.timer === 'election';
 }
