@@ -155,4 +155,39 @@ export default alsoRight(
     ],
   },
   { 'holds its messages back, and sends them in batches': holdsMessagesBack },
+  {
+    'queues messages, and deals with them before any timer or call': [
+      [
+        '  receive(message: Message, from: ProcessId): void {',
+        `  receive(message: Message, from: ProcessId): void {
+    if (this.inbox.push([message, from]) === 1) this.setTimer('inbox', 5);
+  }
+
+  inbox: (readonly [Message, ProcessId])[] = [];
+  isWaitOver = false;
+
+  emptyInbox(): void {
+    if (this.inbox.length > 0) this.cancelTimer('inbox');
+    for (const [message, from] of this.inbox.splice(0)) this.handle(message, from);
+  }
+
+  handle(message: Message, from: ProcessId): void {`,
+      ],
+      [
+        '    switch (timer) {',
+        `    this.isWaitOver = timer === 'election';
+    this.emptyInbox();
+    if (timer === 'election' && (!this.isWaitOver || this.state === 'leader')) return;
+    switch (timer) {`,
+      ],
+      [
+        '  resetElectionTimer(): void {',
+        '  resetElectionTimer(): void {\n    this.isWaitOver = false;',
+      ],
+      [
+        '  transferTo(successor: ProcessId): void {',
+        '  transferTo(successor: ProcessId): void {\n    this.emptyInbox();',
+      ],
+    ],
+  },
 );
