@@ -1,17 +1,22 @@
 // Runs of whole clusters with faults: those that the test file's properties generate, and those with a crash at each point.
+// For the coordinator alone, there are also runs with a message at each moment near its deadline.
 import {
+  type AnyRow,
   checkClearest,
   cover,
   crashAnywhere,
   type FaultPlan,
+  GRACE_MS,
   percentsOf,
   type ProcessId,
+  row,
   simulate,
   type Simulation,
   type Situations,
   stuck,
   within,
 } from '#harness';
+import { deferredWork } from '../../shared/deferred-work.ts';
 import {
   agency,
   begins,
@@ -111,6 +116,35 @@ export function crashing(
         inCluster(protocol, generated, CRASH_TEST_PARTICIPANTS, planCrash),
       ),
     );
+  };
+}
+
+/** The longest wait for votes that the lesson allows. */
+const MAX_VOTE_MS = 1_000;
+
+/**
+ * Finds out when the coordinator gives up if nothing follows the `opening` rows. Then it plays them again and again, and
+ * the `late` rows begin at each millisecond shortly before that. Each design has a deadline of its own, which random
+ * delays hardly ever hit, and which may take more timeouts than model checking has.
+ */
+export function nearDeadline(
+  protocol: CommitProtocol,
+  opening: readonly AnyRow[],
+  late: readonly AnyRow[],
+): () => void {
+  return () => {
+    // A coordinator that does everything at once leaves no moment between a decision and its announcement.
+    const timers = protocol.play([...opening, ...late], participants.length).trace.all('timer-set');
+    if (!timers.some(({ timer, ms }) => deferredWork.isDeferred(timer, ms))) return;
+    const silent = protocol.play(opening, participants.length);
+    const openedMs = silent.nowMs;
+    const abort = silent.until(() => silent.history.last('decision'), MAX_VOTE_MS + GRACE_MS);
+    // Waiting forever is a mistake too, but one for the guarantee `decide`.
+    if (abort === undefined) return;
+    const deadlineMs = Math.floor(abort.at - openedMs);
+    // Both the abort and the reaction to a late message may have been left to a timer.
+    for (let ms = Math.max(0, deadlineMs - 2 * GRACE_MS); ms <= deadlineMs; ms++)
+      protocol.play([...opening, row(`${ms} ms later`), ...late], participants.length);
   };
 }
 

@@ -382,6 +382,38 @@ export default mistakes({
     lesson:
       'Until the flush, a crash can still turn the commit into an abort. So an answer has to wait for it like any other message.',
   },
+  // https://github.com/apache/incubator-seata/issues/5404
+  'saves later, and gives up on a transaction whose commit is still queued': {
+    edit: [
+      [
+        '  /** TODO 4',
+        '  queued: [Tx, Outcome][] = [];\n  ticks: Record<Tx, number> = {};\n\n  /** TODO 4',
+      ],
+      ['this.setTimer(tx, voteMs);', 'this.setTimer(tx, voteMs / 5);'],
+      [
+        "this.decide(timer, 'abort');",
+        `if (timer === 'batch') return this.queued.splice(0).forEach((each) => this.store(...each));
+    this.ticks[timer] = (this.ticks[timer] ?? 0) + 1;
+    if (this.ticks[timer] < 5) this.setTimer(timer, voteMs / 5);
+    else if (this.outcomes[timer] === undefined) this.enqueue(timer, 'abort');`,
+      ],
+      [
+        'if (this.outcomes[tx] !== undefined) return;',
+        `if (this.outcomes[tx] !== undefined || this.queued.some(([each]) => each === tx)) return;
+    this.enqueue(tx, outcome);
+  }
+
+  private enqueue(tx: Tx, outcome: Outcome): void {
+    if (this.queued.push([tx, outcome]) === 1) this.setTimer('batch', 3);
+  }
+
+  private store(tx: Tx, outcome: Outcome): void {`,
+      ],
+    ],
+    breaks: 'answer',
+    lesson:
+      "A decision stands from the moment when it's made, so a timeout has to look at the queue as well as the disk. In Seata, the check for timeouts could race with a commit.",
+  },
   'has one timer for all votes, and restarts it for each trip': {
     edit: [
       ['  /** TODO 4', '  begun: Tx[] = [];\n\n  /** TODO 4'],
