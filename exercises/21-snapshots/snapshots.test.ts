@@ -406,6 +406,7 @@ example(
     s1 sends           ·          ·          entries    they don't fit, and s3 has applied nothing
     s1 sends           ·          ·          snapshot
     all catch up`),
+  raft.random(3, anyRows({ installedWhileCompacting: 1 })),
 );
 
 example(

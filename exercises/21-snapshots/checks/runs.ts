@@ -4,7 +4,7 @@
 // delivered and answered (`ANY`), stays on its way (`DELAYED`), or its answer does (`UNHEARD`).
 import { ANY, type AnyRow, anyRow, type Draw, GRACE_MS, row, type Situations } from '#harness';
 import { times } from '../../shared/rows.ts';
-import { KEYS, servers } from './cluster.ts';
+import { KEYS, MAX_KEPT, servers } from './cluster.ts';
 import { DELAYED, leaderOf, UNHEARD } from './exchange.ts';
 import type { SnapshotRun } from './state.ts';
 
@@ -100,6 +100,20 @@ export const moves = {
       row(`${slow} writes ${anyCount(draw)}`),
       ...(draw.chance(2) ? [compaction, election] : [election, compaction]),
       row(`${successor} ${anyCommand(draw)}`, [slow]),
+      row(`${slow} waits ${GRACE_MS} ms`),
+    ];
+  },
+  /** A follower with applied entries falls behind, and compacts just as the snapshot arrives. Either may be done in the background. */
+  installedWhileCompacting(draw, slow) {
+    const [compaction, arrival] = [row(`${slow} compacts`), row(`${slow} gets the snapshot`)];
+    return [
+      row(`leader writes ${anyCount(draw)}`, servers),
+      row('leader sends', servers),
+      // That's more than a leader may keep for a slow follower, so it has to send its snapshot.
+      row(`leader writes ${MAX_KEPT + anyCount(draw)}`, without(slow)),
+      row('leader compacts'),
+      row('leader sends', [slow], DELAYED),
+      ...(draw.chance(3) ? [arrival, compaction] : [compaction, arrival]),
       row(`${slow} waits ${GRACE_MS} ms`),
     ];
   },

@@ -384,6 +384,26 @@ export default mistakes({
     lesson:
       "The leader's snapshot can arrive in between, and the older one then replaces it. Look again before you save.",
   },
+  'saves in the background, and only checks beforehand that its snapshot is the newest': {
+    edit: [
+      COMPACTS,
+      `if (index <= this.log.offset || this.pending !== undefined) return;
+    this.pending = { index, term, values: this.values, replies: this.replies };
+    this.setTimer('save', 5);
+  }
+
+  pending: Snapshot | undefined = undefined;
+
+  override timeout(timer: string): void {
+    if (timer !== 'save') return super.timeout(timer);
+    this.save(this.pending!);
+    this.cutLog(this.pending!.index);
+    this.pending = undefined;`,
+    ],
+    breaks: 'late-snapshot',
+    lesson:
+      "The leader's snapshot can overtake the save, so the check belongs where the snapshot is written. In HashiCorp's Raft, the last snapshot's index could go back that way: https://github.com/hashicorp/raft/issues/248",
+  },
   'compacts in the background, and keeps the entries that it had when it began': {
     edit: [
       COMPACTS,
