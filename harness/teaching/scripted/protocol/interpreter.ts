@@ -6,6 +6,7 @@ import { noteSlip, refuseSlip } from '../../../engine/faulty-checks/slips.ts';
 import { usage } from '../../../engine/faulty-checks/usage.ts';
 import { BadSchedule, Broken } from '../../../engine/checks/verdict.ts';
 import type { ProcessId } from '../../../engine/simulator/process.ts';
+import type { Trace } from '../../../engine/simulator/trace.ts';
 import { readTable, type Row, type Schedule } from '../schedule.ts';
 import { list } from '../../../engine/text/list.ts';
 import { crashPoints } from '../../../engine/faults/crash-points.ts';
@@ -14,7 +15,8 @@ import type { ProtocolDefinition } from './definition.ts';
 import type { AnyRow } from './generated-rows.ts';
 import { type Grammar, grammarOf, type ParsedRow } from './grammar.ts';
 import type { Typed } from './history.ts';
-import type { Run } from './run.ts';
+import { remarkOnLongWait } from './late-timers.ts';
+import { GRACE_MS, type Run } from './run.ts';
 import { Impossible, type PlayedRow, Uncaused } from './verbs.ts';
 
 /** Checks the words of rows, drawn or generated, and plays each with its verb. */
@@ -73,7 +75,7 @@ export class Interpreter<M extends Typed, S, C> {
         return (run.scope.hasLeftTheScript = true);
       }
       if (isLeftOut(error, run)) return false;
-      if (!(error instanceof Impossible)) throw error;
+      if (!(error instanceof Impossible)) throw withLongWait(error, run.trace);
       if (usage && this.#definition.isExcused) declareDrawnRow(usage, parsed.verb, deed, false);
       if (this.#definition.isExcused?.(run)) return false;
       // It may be a cell that can't happen, so the row is quoted with its cells.
@@ -102,7 +104,7 @@ export class Interpreter<M extends Typed, S, C> {
       } catch (error) {
         const isStuck = error instanceof Broken && error.objection.kind === 'stuck';
         const isSkipped = error instanceof Impossible || (isStuck && skipsStuck);
-        if (!isSkipped && !isLeftOut(error, run)) throw error;
+        if (!isSkipped && !isLeftOut(error, run)) throw withLongWait(error, run.trace);
         isPlayed = false;
       }
       run.settle();
@@ -191,6 +193,13 @@ function isLeftOut<M extends Typed, S, C>(error: unknown, run: Run<M, S, C>): bo
   // The step that has spoilt the row may not have been judged yet.
   if (scope.isNarrowed && !scope.hasLeftTheScript) run.settle();
   return scope.hasLeftTheScript;
+}
+
+/** Adds to a row's failure that a process has waited too long, unless the failure says so already. */
+function withLongWait(error: unknown, trace: Trace): unknown {
+  if (error instanceof Broken && !/tests (only )?wait/.test(error.message))
+    error.message += remarkOnLongWait(trace, GRACE_MS);
+  return error;
 }
 
 /** Whether a table goes on after a verb has returned this. */

@@ -38,6 +38,10 @@ export class Waits {
     return Math.min(this.#count, MAX_REPLAYS);
   }
 
+  get isReplay(): boolean {
+    return this.#turn !== undefined;
+  }
+
   /** Whether a timer that the last skipped wait was about hasn't run out yet. */
   get isInterrupting(): boolean {
     const last = this.skipped.at(-1);

@@ -32,6 +32,8 @@ import { violationOfRule } from './violation-of-rule.ts';
 export const ANY = 'any answer';
 /** How long a process may take to answer, since it may wait for its disk. By default, timers this short always run. */
 export const GRACE_MS = 50;
+/** An interrupted replay ends a wait after so many short timers. A steady tick would otherwise take most of its time. */
+const MAX_REPLAYED_TICKS = 100;
 
 /** What a run needs from its protocol's definition. `Protocol.start` puts it together. */
 interface Rules<M extends Typed, S, C> {
@@ -82,6 +84,8 @@ export class Run<M extends Typed, S = unknown, C = unknown> extends Simulation {
   #judged = 0;
   /** The name of the last timer of at most `GRACE_MS` that has run out during the current wait. */
   #shortTimer: string | undefined;
+  /** How many such timers have run out during the current wait. */
+  #ticks = 0;
 
   constructor(options: SimulationOptions<Process<never>>, rules: Rules<M, S, C>) {
     super(options);
@@ -187,11 +191,13 @@ export class Run<M extends Typed, S = unknown, C = unknown> extends Simulation {
     // With `awake`, a row waits for the protocol's own timers, such as a retry. Without, it waits for deferred work.
     if (!found && awake.length === 0 && this.waits.skipsNext()) return found;
     this.#shortTimer = undefined;
-    while (!found && (this.#fireOverdue() || this.step(endMs))) {
+    this.#ticks = 0;
+    const hasTickedEnough = () => this.waits.isReplay && this.#ticks >= MAX_REPLAYED_TICKS;
+    while (!found && !hasTickedEnough() && (this.#fireOverdue() || this.step(endMs))) {
       this.#catchUp();
       found = find();
     }
-    if (!found) this.runFor(endMs - this.nowMs);
+    if (!found) this.runFor(hasTickedEnough() ? 0 : endMs - this.nowMs);
     else if (awake.length === 0 && this.#shortTimer) this.waits.endedBy(this.#shortTimer);
     this.#awake = [];
     return found || find();
@@ -269,7 +275,10 @@ export class Run<M extends Typed, S = unknown, C = unknown> extends Simulation {
   protected override runOut(machine: Machine, timer: Timer): void {
     const isLong = this.trace.numberAt(timer.setBy) > GRACE_MS;
     const isScripted = this.#rules.scriptedTimers?.includes(timer.name) ?? isLong;
-    if (!isLong && !isScripted) this.#shortTimer = timer.name;
+    if (!isLong && !isScripted) {
+      this.#shortTimer = timer.name;
+      this.#ticks++;
+    }
     if (!isScripted || this.#awake.includes(machine.id)) super.runOut(machine, timer);
     else this.#overdue.set(timer.setBy, machine.id);
   }
