@@ -46,7 +46,7 @@ test('trace only judges the guarantee that was shown, and draws the same page as
 });
 
 test('hint only judges the guarantee that was shown', async () => {
-  await showFailure(OFF_BY_ONE, 'total-order');
+  await showFailure(OFF_BY_ONE, 'clock-condition');
   expect((await checkout.told('hint', '01')).said).toMatch(/hint 1 of/);
   expect(await isAllJudged()).toBe(false);
 });

@@ -11,7 +11,7 @@ import {
 } from '#harness';
 import { isRunning } from '../timers.ts';
 import type { Election } from './cluster.ts';
-import { type ElectionMonitor, type MonitorSetting, STOPPED_WAITING } from './monitor.ts';
+import { type ElectionMonitor, type MonitorSetting, whyNotWaiting } from './monitor.ts';
 import { type ElectionMessage, type ElectionPost, isElectionTimer } from './protocol.ts';
 import { LOG_CELL } from './variants.ts';
 
@@ -85,7 +85,7 @@ export function otherServers(run: MonitoredRun, id: ProcessId): readonly Process
 export function expectElectionTimer({ trace }: Simulation, id: ProcessId): void {
   if (isRunning(trace, id, 'election')) return;
   const last = trace.events.findLast(({ process }) => process === id);
-  breaksRule('waiting', `${id} ${STOPPED_WAITING}`, trace, last);
+  breaksRule('waiting', `${id} ${whyNotWaiting(last)}`, trace, last);
 }
 
 /** Lets a server's timer 'election' run out, and waits for the messages that the server sends to itself. */

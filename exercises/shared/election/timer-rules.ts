@@ -30,7 +30,7 @@ export class TimerRules extends ElectionRules {
     { mayRestartTimer, hadVoted }: Before,
     isTermUnsure: boolean,
   ): void {
-    if (this.server.dueAt === undefined) this.report('waiting', STOPPED_WAITING, trigger);
+    if (this.server.dueAt === undefined) this.report('waiting', whyNotWaiting(trigger), trigger);
     const set = did.findLast(isElectionTimer);
     const isLed =
       got !== undefined && got === this.server.heartbeat && got.message.term === this.server.term;
@@ -94,7 +94,14 @@ export class TimerRules extends ElectionRules {
   }
 }
 
-export const STOPPED_WAITING =
+/** The complaint about a server without an election timer. One that has only just started has never waited. */
+export function whyNotWaiting(lastEvent: TraceEvent | undefined): string {
+  return lastEvent?.kind === 'start'
+    ? "didn't start its timer 'election' when it started."
+    : STOPPED_WAITING;
+}
+
+const STOPPED_WAITING =
   "stopped waiting for a leader: its timer 'election' isn't running. It isn't the leader, so it must be ready to campaign.";
 
 /** So many waits with only two different lengths are no coincidence. */

@@ -306,12 +306,6 @@ test('a stuck leader is shown with the news after which it had to go on', async 
   expect(screen).toMatch(/✗⋮? +(\d+) .*ISR a,b[^]*a at \1 ms ran onNewVersion/);
 });
 
-test('total-order blames a wrong clock, and says nothing against a correct compare', async () => {
-  const screen = await screenAfter('01', 'total-order', ['remote.time) + 1', 'remote.time + 1)']);
-  expect(screen).toMatch(/because\s+clock-condition[^]*ran receive/);
-  expect(screen).not.toContain('compare');
-});
-
 test('a read that only turns out wrong later is marked and listed at its own time', async () => {
   const exercise = findExercise('13');
   const { screen } = await shownOf(

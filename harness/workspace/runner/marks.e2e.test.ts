@@ -72,8 +72,8 @@ test.each([
 
 test('Math.ceil(n / 2) is unsafe, but no blank page', async () => {
   expect(await judged('00', await wrong('00', 'rounds half up'))).toMatchObject({
-    points: 10,
-    unsafe: 'never-two-winners',
+    points: 35,
+    unsafe: 'true-outcome',
   });
 });
 

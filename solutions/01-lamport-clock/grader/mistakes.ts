@@ -71,6 +71,7 @@ export default mistakes({
   'counts the arrival, but ignores the time in the letter': {
     edit: ['Math.max(this.time, remote.time) + 1', 'this.time + 1'],
     breaks: 'letters-move-clocks',
+    keeps: ['total-order'],
     lesson: 'If the sender is ahead, the letter seems to be read before it was written.',
     switch: {
       title: 'Read after writing',

@@ -85,7 +85,7 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
     await winGame(pressByKeyboard);
     await pressByKeyboard(link('Write this rule yourself'));
     await page.locator('.cm-focused').waitFor();
-    expect(await page.evaluate('String(getSelection())')).toContain("todo('3'");
+    expect(await page.evaluate('String(getSelection())')).toContain("todo('2'");
     expect(await page.innerText('#goal')).toMatch(
       /rule that you broke.*its only vote.*Go to step 1/s,
     );
@@ -179,7 +179,7 @@ describe.skipIf(lacksChromium)(`in Chromium${ifSkipped}`, () => {
       await newPage({ viewport });
       await visit('#06/build/2');
       for (const part of [
-        page.locator('#topic', { hasText: 'persist' }),
+        page.locator('#topic', { hasText: 'onElectionTimeout' }),
         page.locator('.cm-line', { hasText: "todo('2'" }).first(),
       ])
         await page.waitForFunction(
