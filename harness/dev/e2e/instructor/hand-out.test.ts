@@ -121,7 +121,7 @@ test.each([
   ['live 02 --kills 1', /haven't written step \d/],
   ['doctor', /Node/],
   ['help', /To teach npm run grade/],
-  ['grade --only 01', /here 0 unsafe 0\/100/],
+  ['grade --only 01', /here 30 unsafe 30\/100/],
   ['reset 01', /is the stub again/],
   ['restore 01', /01-lamport-clock/],
 ])('%s works', async (line, expected) => {
