@@ -3,6 +3,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parse } from 'csv-parse/sync';
+import { stringify } from 'csv-stringify/sync';
 import { afterAll, onTestFinished } from 'vitest';
 import { readRecord } from '../../../apps/grade/record/uploads.ts';
 import { readCollection } from '../../../apps/room/collection.ts';
@@ -159,9 +160,9 @@ export async function regradeAssignment(fixture: string, folder: string) {
   // Otherwise, a run that writes no upload would go unnoticed.
   const upload = `${folder}/results/upload.csv`;
   remove(join(checkout.root, upload));
-  const { exitCode } = await checkout.told('grade', `${folder}/assignment.txt`);
+  const { named, ...outcome } = await gradeByTodaysTests(folder);
   return {
-    exitCode,
+    ...outcome,
     recorded: marks.flatMap(({ output, student, mark }) =>
       output === 'gradebook' ? [[student, mark]] : [],
     ),
@@ -173,8 +174,8 @@ export async function regradeAssignment(fixture: string, folder: string) {
       'score',
       'comment',
     ]),
-    upload: readColumns(upload, ['Student', lastRun?.column ?? '']),
-    isSameUpload: checkout.read(upload) === stored[upload],
+    upload: readColumns(named, ['Student', lastRun?.column ?? '']),
+    isSameUpload: checkout.read(named) === stored[upload],
   };
 }
 
@@ -197,9 +198,9 @@ export async function gradeAfresh(fixture: string, folder: string) {
 export async function takeOverQuestions(fixture: string, folder: string, exercise: string) {
   const stored = readTexts(fixture);
   unpack({ ...stored, [`${folder}/assignment.txt`]: exercise });
-  const { exitCode } = await checkout.told('grade', `${folder}/assignment.txt`);
+  const { named, ...outcome } = await gradeByTodaysTests(folder);
   return {
-    exitCode,
+    ...outcome,
     changedFiles: Object.keys(stored).filter((path) => checkout.read(path) !== stored[path]),
     settings: checkout.read(folder, 'assignment.txt'),
     decisions: readColumns(`${folder}/marks.csv`, ['person', 'mark', 'score', 'comment']),
@@ -210,12 +211,32 @@ export async function takeOverQuestions(fixture: string, folder: string, exercis
     recorded: readRecord(join(checkout.root, folder, 'results/record.json')).marks.flatMap(
       ({ output, student, mark }) => (output === 'gradebook' ? [[student, mark]] : []),
     ),
-    upload: readColumns(`${folder}/results/upload.csv`, ['Student', 'Week 1 (501)']),
+    upload: readColumns(named, ['Student', 'Week 1 (501)']),
   };
 }
 
+/** Grades an assignment. If today's tests give somebody other points than its last run did, `grade` asks, and this agrees. */
+async function gradeByTodaysTests(folder: string) {
+  const grade = async () => (await checkout.told('grade', `${folder}/assignment.txt`)).exitCode;
+  const exitCode = await grade();
+  const rows = readRows(`${folder}/marks.csv`);
+  const asked = rows.find(isAboutEverybody);
+  if (asked === undefined) return { exitCode, named: `${folder}/results/upload.csv` };
+  asked['mark'] = 'A';
+  checkout.write(`${folder}/marks.csv`, stringify(rows, { header: true }));
+  // After a second run, only this file has the students whose marks have stayed the same.
+  const named = `${folder}/results/full-upload.csv`;
+  return { exitCode: await grade(), question: asked['question'], named };
+}
+
+const isAboutEverybody = (row: Record<string, string>) => row['person'] === 'Everybody';
+
+function readRows(file: string) {
+  return parse<Record<string, string>>(checkout.read(file), { bom: true, columns: true });
+}
+
 function readColumns(file: string, titles: readonly string[]) {
-  return parse<Record<string, string>>(checkout.read(file), { bom: true, columns: true }).map(
-    (row) => titles.map((title) => row[title]),
-  );
+  return readRows(file)
+    .filter((row) => !isAboutEverybody(row))
+    .map((row) => titles.map((title) => row[title]));
 }

@@ -34,6 +34,8 @@ const CODE = { idea: '2ef32173', wrongQuorum: '38add22e', quorum: '8187e11c', cl
 const LINKS = readTexts('0.15.0/links.json');
 const CHECKOUT = readTexts('0.15.0/checkout.json');
 const ATTEMPT_PATH = `exercises/${QUORUM}/majority-quorum.ts`;
+/** The fixtures' wrong majority got 10 points and now gets 35, so `grade` asks before it changes a mark. */
+const OTHER_POINTS = expect.stringMatching(/^Since the last run, .*35 instead of 10/);
 const WRONG_ATTEMPT = { [ATTEMPT_PATH]: CHECKOUT[ATTEMPT_PATH]! };
 const COLLECTION = '.kata/room/2027-01-05T22-06-37';
 
@@ -211,6 +213,7 @@ const OF_0_15_0: readonly Row[] = [
     () => regradeAssignment('0.15.0/assignment.json', 'week-1'),
     {
       exitCode: 0,
+      question: OTHER_POINTS,
       recorded: [
         ['101', 83.75],
         ['102', 100],
@@ -239,6 +242,7 @@ const OF_0_15_0: readonly Row[] = [
     () => takeOverQuestions('0.15.0/questions.json', 'week-2', '00'),
     {
       exitCode: 0,
+      question: OTHER_POINTS,
       changedFiles: [],
       settings: '00 score=quiz of=90 share=40%\nseed=4711\ncap=50\ncolumn=Week 1\n',
       decisions: [
@@ -399,6 +403,7 @@ const OF_0_16_0: readonly Row[] = [
     () => regradeAssignment(ASSIGNMENTS, 'week-1'),
     {
       exitCode: 0,
+      question: OTHER_POINTS,
       // The first two are from the run before the decisions.
       recorded: [
         ['101', 110],
@@ -458,7 +463,14 @@ const OF_0_16_0: readonly Row[] = [
   [
     'a class that has handed in everything on time',
     () => gradeAfresh(ASSIGNMENTS, 'week-2'),
-    { exitCode: 0, questions: [], uploadText: readTexts(ASSIGNMENTS)['week-2/results/upload.csv'] },
+    {
+      exitCode: 0,
+      questions: [],
+      uploadText: readTexts(ASSIGNMENTS)['week-2/results/upload.csv']!.replace(
+        '"A",10\n',
+        '"A",35\n',
+      ),
+    },
   ],
 ];
 
