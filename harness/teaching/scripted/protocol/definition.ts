@@ -8,7 +8,7 @@ import type { Process, ProcessId } from '../../../engine/simulator/process.ts';
 import type { TraceKind } from '../../../engine/simulator/trace.ts';
 import type { ShowDisk } from '../invariants.ts';
 import type { Row, Schedule } from '../schedule.ts';
-import type { Causes, Fact, Rule, Typed } from './history.ts';
+import type { MessageCauses, Fact, Rule, Typed } from './history.ts';
 import type { Run } from './run.ts';
 import type { Verb } from './verbs.ts';
 
@@ -98,7 +98,7 @@ export interface ProtocolDefinition<
    * row in which a stub peer would send a message without its cause is skipped, as after a crash that kept a request from
    * going out. A table then ends without a verdict at the first row that no longer fits.
    */
-  readonly causes?: Causes<M, S>;
+  readonly causes?: MessageCauses<M, S>;
   /**
    * The lesson's names for the values x, y and z, such as pizza. Generated schedules use them, and so does each table that
    * mentions one. Add them to the vocabulary of `verbsFor` as `value`.

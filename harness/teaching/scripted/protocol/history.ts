@@ -233,7 +233,7 @@ function stamped<M extends Typed>(
 }
 
 /** Each function gets a message that a stub peer is about to send, with its sender (`by`) and its receiver (`peer`). */
-export type Causes<M extends Typed, S> = {
+export type MessageCauses<M extends Typed, S> = {
   readonly [Type in M['type']]?: (
     message: Extract<M, { type: Type }> & { readonly by: ProcessId; readonly peer: ProcessId },
     history: History<M, S>,

@@ -14,7 +14,7 @@ import { type ShowDisk, failCheck } from '../invariants.ts';
 import { leap } from '../leap.ts';
 import { inValues, VALUES } from '../values.ts';
 import {
-  type Causes,
+  type MessageCauses,
   type Fact,
   type FactJudge,
   factIn,
@@ -43,7 +43,7 @@ interface Rules<M extends Typed, S, C> {
   readonly context: (run: Run<M, S>) => C;
   readonly onSettle: (() => void) | undefined;
   readonly showDisk: ShowDisk | undefined;
-  readonly causes: Causes<M, S> | undefined;
+  readonly causes: MessageCauses<M, S> | undefined;
   readonly scope: Scope;
   readonly judge: FactJudge<M, S>;
   readonly rules: readonly Rule<M, S>[];
