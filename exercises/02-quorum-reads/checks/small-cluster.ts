@@ -4,10 +4,10 @@ import {
   covered,
   endingIn,
   type Exploration,
-  GRACE_MS,
   type Happened,
   type Trace,
 } from '#harness';
+import { deferredWork } from '../../shared/deferred-work.ts';
 import { isDone } from '../../shared/client-operations.ts';
 import type { Quorum, QuorumPast } from '../../shared/quorum-invariants.ts';
 import { Client, Replica } from '../quorum-reads.ts';
@@ -37,7 +37,7 @@ export function smallCluster(
     // that keeps or sends more than our solution has more states.
     deepEnough: 8,
     firstStates: 100_000,
-    deferredWork: { isDeferred: (_timer, ms) => ms <= GRACE_MS },
+    deferredWork,
     ...limits,
     watch: {
       kinds: ['note', 'send', 'crash'],

@@ -5,10 +5,10 @@ import {
   covered,
   endingIn,
   type Exploration,
-  GRACE_MS,
   type ProcessId,
   type Process,
 } from '#harness';
+import { deferredWork } from '../../shared/deferred-work.ts';
 import { historyAfter, type HistoryInvariant } from '../../shared/linearizable-history.ts';
 import { versionOf } from '../../shared/versions.ts';
 import { AbdRegister, type Message, Replica } from '../linearizable-register.ts';
@@ -40,7 +40,7 @@ export function smallCluster(
     calls: { alice: calls },
     // However many states an attempt has, the search has to try all runs of this many steps.
     deepEnough: 20,
-    deferredWork: { isDeferred: (_timer, ms) => ms <= GRACE_MS },
+    deferredWork,
     watch: {
       kinds: ['note'],
       start: [{ kind: 'invoked', client: 'carol', op: 'write', argument: 'new' }],
